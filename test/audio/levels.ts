@@ -8,7 +8,8 @@ import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { findChromium } from '../fixtures/chromium.ts';
 import { withFfmpeg } from '../fixtures/music/images.ts';
-import { networkOf, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { settledPeer } from '../fixtures/peer.ts';
+import { networkOf, songsOf } from '../fixtures/whole-peer.ts';
 import { openBrowser } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder } from '../lab/music.ts';
@@ -50,7 +51,7 @@ const areMeasured = (songs: readonly SongJson[]): boolean =>
 /** Runs the host's peer in this process until it has measured its songs. The program would wait a minute first. */
 async function measureSongs(t: Test, host: Host): Promise<void> {
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => false };
-  const peer = await startPeerOf(t, { music: musicFolder(host), data: dataOf(host) }, { loudness });
+  const peer = await settledPeer(t, { music: musicFolder(host), data: dataOf(host) }, { loudness });
   await until('the songs are measured', PATIENCE_MS, () => songsOf(peer), areMeasured);
   await peer.stop();
 }

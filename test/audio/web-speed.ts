@@ -8,7 +8,8 @@ import { knowsSongs } from '../browser/app-parts/house.ts';
 import { heardTo, secondOf, Watch } from '../browser/app-parts/visitor.ts';
 import { FLAGS } from '../browser/engine-parts/browser.ts';
 import { findChromium } from '../fixtures/chromium.ts';
-import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { settledPeer } from '../fixtures/peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { TEST_MS } from '../lab/patience.ts';
 import { RATE, SoundCard } from '../lab/sound-card.ts';
 
@@ -47,7 +48,7 @@ t.test('a book changes its speed and keeps its pitch', { skip, timeout: TEST_MS 
   const pulses = `aevalsrc='0.5*sin(2*PI*${TONE_HZ}*t)*lt(mod(t*${PULSES_PER_SECOND},1),0.5)':s=${RATE}:d=120`;
   const tags = ['title=Pulses', 'album=Pulses', 'genre=Audiobook'].flatMap((tag) => ['-metadata', tag]);
   execFileSync('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', pulses, ...tags, join(where.music, 'pulses.mp3')]);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 1);
 
   const card = await SoundCard.start(join(where.data, 'sound'));

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Locator, Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import { onDisk as inBackup } from '../fixtures/backups/backup-disks.ts';
+import { interrupt } from '../fixtures/peer.ts';
 import { PASSWORD } from '../fixtures/private-house.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { stall } from '../fixtures/faults/faulty-disk.ts';
@@ -44,7 +45,7 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
 
   await page.goto('about:blank');
   const cancels = recordCalls(t, fresh.peer.core.restore, 'cancel');
-  const stopped = fresh.peer.stop();
+  const stopped = interrupt(fresh.peer);
   await until('the shutdown ends the restore', SOON_MS, () => cancels.length, Boolean);
   slowFolder.resume();
   await stopped;

@@ -4,9 +4,10 @@ import { fill } from '../fixtures/backups/backup-disks.ts';
 import { oneFileBook } from '../fixtures/music/book-files.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';
 import { Listener } from '../fixtures/clients/listener.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import * as book from './app-parts/book-listener.ts';
@@ -21,7 +22,7 @@ async function newComputer(t: Test, name: string) {
   const where = await home(t);
   await fill(where.music, await oneFileBook(t));
   // A peer that only listens on loopback is not offered to pages as a fallback.
-  const peer = await startPeerOf(t, where, { name, http: { port: 0 } });
+  const peer = await settledPeer(t, where, { name, http: { port: 0 } });
   await knowsSongs(peer, 1);
   return { peer, http: peer.httpUrl, api: new Listener(peer.httpUrl, where) };
 }
@@ -90,7 +91,7 @@ appTest(
     const where = await home(t);
     await fill(where.music, await oneFileBook(t));
     const clock = new SkippingClock();
-    const hall = await startPeerOf(t, where, { clock });
+    const hall = await settledPeer(t, where, { clock });
     await knowsSongs(hall, 1);
     const api = new Listener(hall.httpUrl, where);
     const address = `${hall.httpUrl}/albums/${(await songsOf(hall))[0]?.albumId}`;

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { contentId, type DeviceId } from '../../lib/ids.ts';
-import { asMachine, privateHouse } from '../fixtures/private-house.ts';
+import { busyPeer } from '../fixtures/peer.ts';
+import { addPeople, asMachine } from '../fixtures/private-house.ts';
 import { fillForSlowScan, holdScan } from '../fixtures/houses/slow-scan.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, machineWith, SALT, WINDOW } from './app-parts/house.ts';
@@ -27,7 +28,7 @@ async function houseWithScan(t: Test) {
   await fillForSlowScan(folders.music);
 
   const background = holdScan();
-  await startPeerOf(t, folders, { name: 'attic', background });
+  await busyPeer(t, folders, { name: 'attic', background });
   return { desk, url: desk.httpUrl, finishScan: background.release };
 }
 
@@ -89,7 +90,9 @@ appTest("a playlist's search shows a waiting song by itself", async (t, watch) =
 appTest("a party guest's search shows a waiting song by itself, without live events", async (t, watch) => {
   const folders = await home(t);
   await fillForSlowScan(folders.music);
-  const attic = await privateHouse(t, { Nora: 'owner' }, folders, { name: 'attic', background: holdScan() });
+  const attic = await busyPeer(t, folders, { name: 'attic', background: holdScan() });
+  await attic.core.network.close({ newKey: false });
+  await addPeople(attic, { Nora: 'owner' });
   const { value: songs } = await until(
     'a song is scanned',
     SOON_MS,

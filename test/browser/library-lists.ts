@@ -2,11 +2,12 @@
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { fill } from '../fixtures/backups/backup-disks.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
 import { BANDS, recordShelf } from '../fixtures/music/record-shelf.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -56,7 +57,7 @@ async function startHall(t: Test) {
   const where = await home(t);
   await fill(where.music, FILES);
   // A peer that only listens on loopback is not offered to pages as a fallback.
-  const peer = await startPeerOf(t, where, { name: 'hall', http: { port: 0 } });
+  const peer = await settledPeer(t, where, { name: 'hall', http: { port: 0 } });
   await knowsSongs(peer, SONGS);
 
   await asMachine(peer, '/api/autoplay', { profile: 'Anna', isOn: false });

@@ -1,7 +1,8 @@
 // The browser loads the lock screen's cover by itself, so its address has to work without the page's own computer.
 import type { Page } from 'playwright-core';
+import { settledPeer } from '../fixtures/peer.ts';
 import { settled } from '../fixtures/settled.ts';
-import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { becomesTrue, heardTo, UNREACHABLE } from './app-parts/visitor.ts';
@@ -17,7 +18,7 @@ async function storedCoverWidth(page: Page): Promise<number> {
 appTest('the lock screen keeps its cover after a failover', async (t, watch) => {
   // A peer that only listens on loopback is not offered to pages as a fallback.
   const attic = await machineWith(t, [WINDOW], { name: 'attic', http: { port: 0 } });
-  const hall = await startPeerOf(t, await home(t), { name: 'hall', http: { port: 0 } });
+  const hall = await settledPeer(t, await home(t), { name: 'hall', http: { port: 0 } });
   await knowsSongs(hall, 3);
   await settled(attic, hall);
 

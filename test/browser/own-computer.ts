@@ -1,6 +1,7 @@
 // A page fails over to another computer, and returns to its own without a reload.
+import { settledPeer } from '../fixtures/peer.ts';
 import { settled } from '../fixtures/settled.ts';
-import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { becomesTrue, heardTo, shows, UNREACHABLE } from './app-parts/visitor.ts';
@@ -21,7 +22,7 @@ appTest(
   async (t, watch) => {
     // A peer that only listens on loopback is not offered to pages as a fallback.
     const house = await toneHouse(t, [WINDOW, SALT], { name: 'kitchen', http: { port: 0 } });
-    const attic = await startPeerOf(t, await home(t), { name: 'attic', http: { port: 0 } });
+    const attic = await settledPeer(t, await home(t), { name: 'attic', http: { port: 0 } });
     await knowsSongs(attic, 6);
     await settled(house.peer, attic);
     const loginLink = house.peer.loginLink();

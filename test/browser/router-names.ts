@@ -2,9 +2,10 @@
 import { chromium, type Page } from 'playwright-core';
 import t, { type Test } from 'tap';
 import type { Peer } from '../../peer/peer.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { joined } from '../fixtures/private-house.ts';
 import { withHostname } from '../fixtures/faults/hostname.ts';
-import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { knowsSongs, machineWith, WINDOW } from './app-parts/house.ts';
 import { logInWithForm, makePrivate } from './app-parts/login.ts';
 import { heardTo, Watch } from './app-parts/visitor.ts';
@@ -39,7 +40,7 @@ const learnsComputers = (page: Page): Promise<unknown> =>
 
 t.test('an open house opens at nas.fritz.box and fails over', withChromium, async (t) => {
   await withHostname('desk', () => machineWith(t, [WINDOW], { http }));
-  const nas = await withHostname('NAS', async () => startPeerOf(t, await home(t), { http, name: 'cellar' }));
+  const nas = await withHostname('NAS', async () => settledPeer(t, await home(t), { http, name: 'cellar' }));
   await knowsSongs(nas, 3);
   const watch = await openWatch(t);
   const page = await watch.open();
@@ -64,7 +65,7 @@ t.test('a private house logs in at nas.lan with a cookie for that name, and fail
 });
 
 t.test('the page for an unknown name leads to the app', withChromium, async (t) => {
-  const nas = await withHostname('nas', async () => startPeerOf(t, await home(t)));
+  const nas = await withHostname('nas', async () => settledPeer(t, await home(t)));
   const page = await (await openWatch(t)).open();
   t.equal((await page.goto(urlOf(nas, 'nas.example.com')))?.status(), 403);
   const [response] = await Promise.all([page.waitForResponse(`${nas.httpUrl}/`), page.getByRole('link').click()]);

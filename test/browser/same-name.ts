@@ -1,6 +1,7 @@
 // Two computers that have the same name, as two Raspberry Pis do out of the box.
+import { settledPeer } from '../fixtures/peer.ts';
 import { settled } from '../fixtures/settled.ts';
-import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 
@@ -8,8 +9,8 @@ appTest('only computers that share a name are shown with the start of their IDs'
   const first = await machineWith(t, [WINDOW], { name: 'raspberrypi' });
   const where = await home(t);
   await addAlbums(where, [{ ...SALT, songs: { 'Low Tide': 5 } }]);
-  const second = await startPeerOf(t, where, { name: 'raspberrypi' });
-  const attic = await startPeerOf(t, await home(t), { name: 'attic' });
+  const second = await settledPeer(t, where, { name: 'raspberrypi' });
+  const attic = await settledPeer(t, await home(t), { name: 'attic' });
   await knowsSongs(first, 4);
   await settled(first, second, attic);
   const names = [first, second].map(({ core }) => `raspberrypi (${core.id.slice(0, 4)})`).sort();

@@ -1,9 +1,10 @@
 // A playlist's cover away from home, the banners while joining a house, and how a restore counts.
 import { BEST_OF, STANDARD, writeAlbum } from '../fixtures/music/album-files.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { addPeople, asMachine, PASSWORD } from '../fixtures/private-house.ts';
 import { computer, protectedSongs } from '../fixtures/computer.ts';
 import { eventually } from '../fixtures/clients/listener.ts';
-import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { SALT, WINDOW } from './app-parts/house.ts';
@@ -53,8 +54,8 @@ appTest('a downloaded playlist keeps its chosen cover away from home', async (t)
 });
 
 appTest('the warning about a login without a name waits until joining has ended', async (t, watch) => {
-  const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http: { port: 0 } });
-  const laptop = await startPeerOf(t, await home(t), { name: 'laptop' });
+  const kitchen = await settledPeer(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+  const laptop = await settledPeer(t, await home(t), { name: 'laptop' });
   await eventually(async () => (await asMachine(laptop, '/api/computers')).json.length, 2);
   await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Ana: 'owner' });

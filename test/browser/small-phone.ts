@@ -1,7 +1,8 @@
 // The app's own labels fit a phone that is 360 pixels wide.
 import type { Page } from 'playwright-core';
+import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
-import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, machineWith } from './app-parts/house.ts';
@@ -63,7 +64,7 @@ for (const locale of ['en', 'es'])
     const peer = await machineWith(t, [SEA], { name: 'den' });
     const loft = await home(t);
     await addAlbums(loft, [SKY]);
-    await startPeerOf(t, loft, { name: 'loft' });
+    await settledPeer(t, loft, { name: 'loft' });
     await knowsSongs(peer, 3);
     const ask = async (path: string, body?: object) => (await asMachine(peer, path, body)).json;
     const [song] = (await ask('/api/search?q=ebb')).songs;

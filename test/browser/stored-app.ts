@@ -2,8 +2,9 @@
 import { cpSync, readFileSync } from 'node:fs';
 import t from 'tap';
 import { eventually } from '../fixtures/clients/listener.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { FOURTH, releasedMissing, releasedProgramWithWebApp, startProgram } from '../fixtures/released.ts';
-import { GROUP, home, networkNamed, startPeerOf } from '../fixtures/whole-peer.ts';
+import { GROUP, home, networkNamed } from '../fixtures/whole-peer.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { logInWithForm, makePrivate } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
@@ -65,7 +66,7 @@ t.test(
     await becomes(phone, UNSENT, 2);
 
     // An open page of 0.4 stores whatever script an upgraded computer serves, in its own kind of record.
-    const { httpUrl: upgraded } = await startPeerOf(t, folders, { network });
+    const { httpUrl: upgraded } = await settledPeer(t, folders, { network });
     const script = await (await fetch(`${upgraded}/offline-player.js`)).text();
     const store = (text: string) =>
       phone.page.evaluate(`void (localStorage['offline-player'] = ${JSON.stringify(text)})`);

@@ -3,7 +3,8 @@ import type { Locator, Page } from 'playwright-core';
 import { fill } from '../fixtures/backups/backup-disks.ts';
 import { ONE_FILE_BOOK, oneFileBook } from '../fixtures/music/book-files.ts';
 import { Listener } from '../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { settledPeer } from '../fixtures/peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
@@ -40,7 +41,7 @@ appTest('taps and focus', async (t, watch) => {
   const where = await home(t);
   await addAlbums(where, [WINDOW, SALT, WITHOUT_CHAPTERS]);
   await fill(where.music, await oneFileBook(t));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 8);
 
   const api = new Listener(peer.httpUrl, where);

@@ -9,8 +9,9 @@ import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { Client } from '../../bin/client.ts';
 import type { SongId } from '../../lib/ids.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../fixtures/whole-peer.ts';
 import { sha256, wav } from '../lab/music.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -135,7 +136,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   const entries = { 'a.wav': song('Ebb'), 'b.wav': song('Neap'), [`${MARKUP}.html`]: Buffer.from('Thank you') };
   await writeFile(zip, makeZip(Object.entries(entries).map(([name, input]) => ({ name, input }))));
 
-  const peer = await startPeerOf(t, where, { name: 'hall' });
+  const peer = await settledPeer(t, where, { name: 'hall' });
   const client = await Client.local(where.data);
   const inboxHas = (field: 'usedBytes' | 'quotaBytes', bytes: number): Promise<unknown> =>
     until(
@@ -181,7 +182,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   await page.getByText('Not added: 1 file').click();
   await sees(page, MARKUP);
   t.equal(await page.getByText('You can delete').count(), 0, 'one computer is not enough');
-  await startPeerOf(t, await home(t), { name: 'attic' });
+  await settledPeer(t, await home(t), { name: 'attic' });
   await sees(page, 'You can delete your copy, except');
   await page.locator('details', { hasText: 'Keep: 1 file' }).getByText(MARKUP).waitFor();
   await page.getByRole('link', { name: 'Tides · Ada' }).first().click();

@@ -8,8 +8,9 @@ import type { LyricsJson } from '../../lib/api/artwork.ts';
 import type { AlbumsJson } from '../../lib/api/library.ts';
 import { flac } from '../fixtures/audio.ts';
 import { run } from '../fixtures/command.ts';
+import { settledPeer } from '../fixtures/peer.ts';
 import { settled } from '../fixtures/settled.ts';
-import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 
 const PATIENCE_MS = 180_000;
@@ -31,7 +32,7 @@ t.test('the real services provide lyrics and a cover', { timeout: 2 * PATIENCE_M
     const file = flac({ seconds, frequency: 100 * track, tags: { ...ALBUM, title, track } });
     await writeFile(join(folders.music, `${track}.flac`), file);
   }
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   await settled(peer);
   const { code, stderr } = await run('network', 'set', 'lookup', 'on', '--data', folders.data);
   assert.equal(code, 0, stderr);

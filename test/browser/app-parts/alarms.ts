@@ -1,7 +1,8 @@
 // The alarms page, and snoozing from another page.
 import { alarmHouse, eventually } from '../../fixtures/houses/alarm-house.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { PASSWORD } from '../../fixtures/private-house.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { makePrivate } from './login.ts';
 import { chooseInPersonMenu } from './visitor.ts';
@@ -37,7 +38,7 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
 });
 
 appTest('a guest is told why there are no alarms to set', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   await makePrivate(peer);
   const page = await watch.visit(`${peer.httpUrl}/alarms`, { name: 'Gast', password: PASSWORD });
   await page.getByText('Guests can’t set alarms').waitFor();

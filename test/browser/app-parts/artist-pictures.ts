@@ -3,7 +3,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mp3 } from '../../fixtures/audio.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { knowsSongs } from './house.ts';
 import { PHONE, UNREACHABLE } from './visitor.ts';
@@ -16,7 +17,7 @@ appTest("an artist's page shows their picture, also offline", async (t, watch) =
   await mkdir(folder);
   await writeFile(join(folder, 'artist.png'), PIXEL, 'base64');
   await writeFile(join(folder, 'a.mp3'), await mp3({ tags: { title: 'Tide', artist: 'Ada', album: 'Reeds' } }));
-  const peer = await startPeerOf(t, folders, { roles: ['users', 'recommendations'] });
+  const peer = await settledPeer(t, folders, { roles: ['users', 'recommendations'] });
   await knowsSongs(peer, 1);
   const [song] = await songsOf(peer);
   const page = await watch.open(PHONE);

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { heardTo, shows } from './visitor.ts';
 
@@ -17,7 +18,7 @@ appTest('an audiobook shows the time left, continues in its chapter, and is book
       flac({ seconds: 150, frequency: 300 + track, audible: true, tags }),
     );
   }
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const anna = new Listener(peer.httpUrl, where);
   const [, second] = await anna.album('Tide', 2);
   const page = await watch.visit(`${peer.httpUrl}/albums/${second?.albumId}`, { name: 'Anna' });

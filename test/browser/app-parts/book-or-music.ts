@@ -3,7 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { m4a } from '../../fixtures/audio.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 
 appTest('Edit info turns a book into music and back, and Undo reverts that', async (t, watch) => {
@@ -13,7 +14,7 @@ appTest('Edit info turns a book into music and back, and Undo reverts that', asy
     const tags = { title: `Part ${i + 1}`, track: i + 1, artist: 'Ida Wren', album: 'Tide', genre };
     await writeFile(join(where.music, `${i}.m4b`), m4a({ frequency: 300 + i, tags }));
   }
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const genres = async (): Promise<string[]> => (await songsOf(peer)).map(({ genre }) => genre.join()).sort();
   await eventually(genres, ['Hörbuch', 'Speech,Audiobook']);
   const page = await watch.visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, { name: 'Anna' });

@@ -6,9 +6,10 @@ import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
 import { MARKS } from '../../fixtures/music/chapters.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { navigateTo, Phone } from '../away-parts/phone.ts';
 import { toneHouse } from '../away-parts/phone-music.ts';
 import { faultsOf } from './accessibility.ts';
@@ -31,7 +32,7 @@ appTest('a one-file M4B lists its chapters, and follows playback through them', 
   const input = `;FFMETADATA1\ntitle=Dome\nalbum=Dome\nartist=Ida Wren\n${chapters.join('')}`;
   const options = '-v error -f lavfi -i anullsrc=r=22050:cl=mono:d=180 -f ffmetadata -i - -map 0 -map_metadata 1';
   execFileSync('ffmpeg', [...options.split(' '), join(where.music, 'Dome.m4b')], { input });
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await new Listener(peer.httpUrl, where).album('Dome', 1, 'm4a');
 
   const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna' });
@@ -68,7 +69,7 @@ appTest('a book of 40 files and a podcast show what is finished, and continue wh
   const seconds = Array.from({ length: 40 }, (_, i) => i + 1);
   await fill(where.music, await partsOf({ album: 'Tide', artist: 'Ida Wren', seconds, frequency: 300 }));
   await fill(where.music, await podcast());
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const anna = new Listener(peer.httpUrl, where);
   const [part] = await anna.album('Tide', 40, 'mp3');
   const [, knives] = await anna.album('Kitchen Science', 3, 'mp3');
@@ -141,7 +142,7 @@ appTest('Albums and Artists leave books out, and list them after a failover to r
   // A computer that only listens on loopback takes no part in a failover.
   const old = await releasedComputer(t, EIGHTH_COMMIT, files, '--http', '0.0.0.0:0');
   const where = await home(t);
-  const peer = await startPeerOf(t, where, { http: { port: 0 } });
+  const peer = await settledPeer(t, where, { http: { port: 0 } });
   await eventually(async () => (await new Listener(peer.httpUrl, where).get('songs')).total, 3);
 
   const page = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna' });

@@ -5,7 +5,8 @@ import type { Test } from 'tap';
 import { fill, type Files } from '../../fixtures/backups/backup-disks.ts';
 import { manyFileBook, MANY_FILE_BOOK, ONE_FILE_BOOK, oneFileBook, PARTS } from '../../fixtures/music/book-files.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import * as book from './book-listener.ts';
@@ -19,7 +20,7 @@ async function openBook(t: Test, watch: Watch, name: string, files: Files) {
   const where = await home(t);
   await fill(where.music, files);
   await addAlbums(where, [SALT]);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, Object.keys(files).length + 3);
 
   const songs = await songsOf(peer);

@@ -1,7 +1,8 @@
 // An account and the computer's own login in one browser, and what the pages say when one of them is missing.
 import type { Page } from 'playwright-core';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { logInWithForm } from './login.ts';
@@ -50,7 +51,7 @@ appTest('the computer login warns that it shows private data, until an account l
 });
 
 appTest('the link to join a private house leads to how to get the computer’s login', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const page = await watch.open(PHONE);
   await page.route('**/api/status', async (route) => {
     const response = await route.fetch();

@@ -7,7 +7,8 @@ import { flac } from '../../fixtures/audio.ts';
 import { MARKS } from '../../fixtures/music/chapters.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { flacFile } from '../../fixtures/music/tagged-files.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { heardTo, shows } from './visitor.ts';
@@ -25,7 +26,7 @@ appTest('an album names its works, and a song can be played from each chapter', 
   ]);
   const tags = { title: 'Talk', artist: 'Pia Forte', album: 'Sonatas', track: 5, comments };
   await writeFile(join(where.music, 'talk.flac'), flac({ seconds: 180, audible: true, tags }));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const anna = new Listener(peer.httpUrl, where);
   const [first, , , , talk] = await anna.album('Sonatas', 5);
   t.strictSame((await anna.get(`songs/${talk?.id}`)).chapters, MARKS);

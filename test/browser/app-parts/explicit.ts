@@ -2,8 +2,9 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/music/explicit-songs.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { PASSWORD } from '../../fixtures/private-house.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { makePrivate } from './login.ts';
 import { heardTo, shows } from './visitor.ts';
@@ -11,7 +12,7 @@ import { heardTo, shows } from './visitor.ts';
 appTest('explicit songs are marked, and the browser never loads one once they are off', async (t, watch) => {
   const where = await home(t);
   await writeExplicitSongs(where.music);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await makePrivate(peer);
   await eventually(async () => (await songsOf(peer)).length, ALL_SONGS);
   const songs = await songsOf(peer);

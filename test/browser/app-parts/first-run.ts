@@ -4,11 +4,12 @@ import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import type { Peer } from '../../../peer/peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { expand } from './sections.ts';
@@ -44,7 +45,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await mkdir(second);
   await writeFile(join(first, 'Morning.wav'), wav({ seconds: 30, frequency: 330 }));
   await writeFile(join(second, 'Evening.wav'), wav({ seconds: 1, frequency: 550 }));
-  const peer = await startPeerOf(t, folders, { folders: [], name: 'hall' });
+  const peer = await settledPeer(t, folders, { folders: [], name: 'hall' });
   const path = page.getByRole('textbox', { name: 'Folder path' });
 
   const link = peer.loginLink();
@@ -109,7 +110,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   t.same(statuses, [403, 403], 'another browser can neither list nor browse the folders');
 
   await new Listener(peer.httpUrl, folders).act('playlists', { name: 'Mornings' });
-  const next = await startPeerOf(t, await home(t), { folders: [], name: 'attic' });
+  const next = await settledPeer(t, await home(t), { folders: [], name: 'attic' });
   await hasSongs(next, 1);
   await watch.visit(next.loginLink(), { page: other });
   await other.getByRole('link', { name: 'Add folder' }).waitFor();
@@ -143,7 +144,7 @@ appTest('a new computer offers to join the private network that it finds', async
   const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });
   const { code } = await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Nora: 'owner' });
-  const attic = await startPeerOf(t, await home(t), { name: 'attic', http });
+  const attic = await settledPeer(t, await home(t), { name: 'attic', http });
   await page.goto(attic.loginLink());
   await page.getByText('We found a private house (kitchen)').waitFor();
   await button(page, 'Add attic').click();
@@ -178,7 +179,7 @@ appTest(
   'when the computer of a page goes off, a link leads to another with the same name and queue',
   async (t, watch) => {
     const attic = await machineWith(t, [WINDOW], { name: 'attic', http });
-    const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http });
+    const kitchen = await settledPeer(t, await home(t), { name: 'kitchen', http });
     await knowsSongs(kitchen, Object.keys(WINDOW.songs).length);
     const page = await watch.visit(`${kitchen.httpUrl}/albums`, { name: 'Carla' });
     await page.getByRole('link', { name: WINDOW.name }).first().click();

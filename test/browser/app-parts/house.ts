@@ -5,7 +5,8 @@ import type { Test } from 'tap';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
-import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 export const COVER = Buffer.from(
@@ -67,7 +68,7 @@ export async function machineWith(
 ): Promise<Peer> {
   const where = await home(t);
   await addAlbums(where, albums);
-  const peer = await startPeerOf(t, where, { roles: ['users', 'recommendations'], ...options });
+  const peer = await settledPeer(t, where, { roles: ['users', 'recommendations'], ...options });
   await knowsSongs(
     peer,
     albums.reduce((sum, { songs }) => sum + Object.keys(songs).length, 0),

@@ -2,7 +2,8 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { homeWithPlaylist, save } from '../../fixtures/music/followed-playlist.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -34,7 +35,7 @@ const history = [
 appTest('a Spotify export is previewed, imported and undone, without its IP addresses', async (t, watch) => {
   const where = await home(t);
   await addAlbums(where, [SALT]);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 3);
   const page = await watch.open();
   const files = [fileOf('Playlist1.json', playlists), fileOf('History.json', history)];
@@ -99,7 +100,7 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
 
 appTest('a playlist file is followed from the import page, and its playlist is detached', async (t, watch) => {
   const where = await homeWithPlaylist(t, ['Owl', 'Bat']);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 5);
   const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna' });
   await page.getByRole('link', { name: 'Import' }).click();
@@ -129,7 +130,7 @@ appTest('a playlist is made from a folder that is offered, and from one that is 
       join(where.music, 'Wedding', `${title}.wav`),
       wav({ title, artist: 'Bo Lund', album: title }, title, 2_000),
     );
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 10);
   const page = await watch.visit(`${peer.httpUrl}/import`, { name: 'Anna', loginLink: peer.loginLink() });
   await page.getByRole('button', { name: 'Look in music folders' }).click();
@@ -151,7 +152,7 @@ appTest('a playlist is made from a folder that is offered, and from one that is 
 });
 
 appTest('the preview says how a table was read, and which rows were left out', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const play = '2024-03-01 18:05,Pine,Bo Lund\n';
   const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna' });
   await page.getByRole('link', { name: 'Import', exact: true }).click();

@@ -7,8 +7,9 @@ import {
   type AccountId,
   type InvitationId,
 } from '../../../peer/user-data/accounts/account-records.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
@@ -23,8 +24,8 @@ const userOf = (page: Page): Promise<unknown> =>
 
 appTest('going private ends with an owner, and the laptop joins without the join code', async (t, watch) => {
   // A computer that only listens on loopback announces no web port.
-  const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http: { port: 0 } });
-  const laptop = await startPeerOf(t, await home(t), { name: 'laptop' });
+  const kitchen = await settledPeer(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+  const laptop = await settledPeer(t, await home(t), { name: 'laptop' });
   await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await until(
     'the laptop has the playlist',
@@ -85,9 +86,9 @@ appTest('going private ends with an owner, and the laptop joins without the join
 });
 
 appTest('a computer that was off while the house went private offers to join on its welcome page', async (t, watch) => {
-  const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+  const kitchen = await settledPeer(t, await home(t), { name: 'kitchen', http: { port: 0 } });
   const atticHome = await home(t);
-  const before = await startPeerOf(t, atticHome, { name: 'attic' });
+  const before = await settledPeer(t, atticHome, { name: 'attic' });
   await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await until(
     'the attic has the playlist',
@@ -97,7 +98,7 @@ appTest('a computer that was off while the house went private offers to join on 
   );
   await before.stop();
   await kitchen.core.network.close({ newKey: false });
-  const attic = await startPeerOf(t, atticHome, { name: 'attic' });
+  const attic = await settledPeer(t, atticHome, { name: 'attic' });
   const page = await watch.visit(attic.loginLink());
   await page.getByText('We found a private house (kitchen)').waitFor();
   await button(page, 'Add attic').click();
@@ -105,7 +106,7 @@ appTest('a computer that was off while the house went private offers to join on 
 });
 
 appTest('what an unnamed browser saved belongs to the owner afterwards', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Guest', name: 'Road trip' })).json;
   const page = await watch.visit(peer.loginLink());
   const activity = JSON.stringify({ actions: [{ route: 'POST /api/playlists', id }] });
@@ -187,7 +188,7 @@ appTest('an owner is told that an invitation was used twice, and invites the per
 
 appTest('a phone removes a mistyped name in an open house, but not a person with playlists', async (t, watch) => {
   const { common, people } = labels;
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   await asMachine(peer, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await peer.core.people(({ privacy, profiles }) => privacy.set(profiles.named('Aan'), 'listening', false));
   const page = await watch.visit(peer.httpUrl, { name: 'Ana', device: SMALL_PHONE });

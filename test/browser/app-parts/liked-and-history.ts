@@ -1,8 +1,9 @@
 // Liked Songs, Recently played, the listening history, genres in search, and albums without covers.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
@@ -13,7 +14,7 @@ appTest('Liked Songs and listening history', async (t, watch) => {
   const where = await home(t);
   await addAlbums(where, [WINDOW, SALT]);
   await rm(join(where.music, 'album 1', 'cover.png'));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   await knowsSongs(peer, 6);
   const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
   const { songs } = await ask('/api/search?q=');

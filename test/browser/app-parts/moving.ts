@@ -3,10 +3,11 @@ import { buffer } from 'node:stream/consumers';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { PASSWORD } from '../../fixtures/private-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { contentsOf, laptopFromFriend } from '../../fixtures/houses/two-houses.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { REFUSED } from './visitor.ts';
@@ -14,7 +15,7 @@ import { REFUSED } from './visitor.ts';
 const words = labels.network;
 
 async function household(t: Test, playlist: string): Promise<Peer> {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   await peer.core.network.close({ newKey: false });
   await peer.core.people(async ({ accounts, playlists }) => {
     for (const name of ['Anna', 'Dad']) {
@@ -71,7 +72,7 @@ appTest('opening a network and moving in with namesakes ask about the people fir
 
 appTest('copying to a network without accounts says whose private data it shows', async (t, watch) => {
   const ours = await household(t, 'Ours');
-  const theirs = await startPeerOf(t, await home(t));
+  const theirs = await settledPeer(t, await home(t));
   await theirs.core.network.close({ newKey: false });
   await ours.core.network.join((await theirs.core.network.show()).code as string);
   const page = await watch.visit(`${ours.httpUrl}/house/this-computer#network`, {

@@ -1,8 +1,9 @@
 // A new phone on an open network: its profile, the Back button, lyrics and the home-screen icon. Also many windows at once.
 import type { Locator, Page, Request } from 'playwright-core';
 import type { Test } from 'tap';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
@@ -107,7 +108,7 @@ appTest('“Not now” is remembered, and Guest is translated', async (t, watch)
 });
 
 appTest('the manifest and its icons are served', async (t, watch) => {
-  const { httpUrl: url } = await startPeerOf(t, await home(t));
+  const { httpUrl: url } = await settledPeer(t, await home(t));
   const phone = await watch.open(PHONE);
   await phone.goto(url);
   const linked = async (rel: string): Promise<string> =>

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { chooseInPersonMenu, heardTo, secondOf, shows, UNREACHABLE } from './visitor.ts';
@@ -28,7 +29,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
     comments: [['REPLAYGAIN_TRACK_GAIN', '-6 dB']],
   } as const;
   await writeFile(join(where.music, 'loud.flac'), flac({ seconds: 150, audible: true, tags }));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const [song] = await new Listener(peer.httpUrl, where).album('Tide', 1);
   const page = await watch.open({ userAgent: ANDROID });
   await page.addInitScript(SPY);
@@ -70,7 +71,7 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
     }
   };
   await write(['TRACK'], -6);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const [song] = await new Listener(peer.httpUrl, where).album('Tide', 2);
   const page = await watch.open();
   await page.addInitScript(SPY);
@@ -120,7 +121,7 @@ appTest('an album fades into the song that autoplay chose, and each counts as on
     const tags = { title, album: title, artist: 'Ida Wren' };
     await writeFile(join(where.music, `${title}.flac`), flac({ seconds: 15 + i, audible: true, tags }));
   }
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const api = new Listener(peer.httpUrl, where);
   const [[song]] = await Promise.all([api.album('Heron', 1), api.album('Otter', 1)]);
   const page = await watch.visit(`${peer.httpUrl}/`, { name: 'Anna' });
@@ -154,7 +155,7 @@ appTest('settings show how many songs are left to measure, until none is', async
   );
   let isOnBattery = true;
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
-  const peer = await startPeerOf(t, where, { loudness });
+  const peer = await settledPeer(t, where, { loudness });
   await new Listener(peer.httpUrl, where).act('playlists', { name: 'Mornings' });
   const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
   const line = page.getByText(labels.folders.unmeasured('1'));

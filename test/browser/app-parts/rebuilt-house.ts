@@ -2,7 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, WINDOW } from './house.ts';
 import { logInWithForm, makePrivate } from './login.ts';
@@ -46,7 +47,7 @@ appTest('a phone brings its downloads and unsent likes to the rebuilt house when
 
   const folders = await home(t);
   const options = { http: { host: '127.0.0.1', port: Number(new URL(url).port) } };
-  const empty = await startPeerOf(t, folders, options);
+  const empty = await settledPeer(t, folders, options);
   await page.goto(`${url}/albums?online`);
   await sees(QUESTION);
   await press('No');
@@ -71,7 +72,7 @@ appTest('a phone brings its downloads and unsent likes to the rebuilt house when
   await empty.core.backups.merge(backup);
   await empty.stop();
   await addAlbums(folders, [WINDOW]);
-  await knowsSongs(await startPeerOf(t, folders, options), 3);
+  await knowsSongs(await settledPeer(t, folders, options), 3);
   await page.goto(`${url}/downloads?online`);
   t.equal(...(await eventually(() => page.evaluate(UNSENT), 0)));
   const liked = await (await page.request.get(`${url}/api/stars/ids?profile=Nora`)).json();

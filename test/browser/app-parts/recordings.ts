@@ -2,7 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 
 appTest('a like shows on every album, and a deleted song keeps its name in a playlist', async (t, watch) => {
@@ -10,7 +11,7 @@ appTest('a like shows on every album, and a deleted song keeps its name in a pla
   const where = await home(t);
   await writeAlbum(where.music, STANDARD);
   const bestFolder = await writeAlbum(where.music, BEST_OF);
-  const { httpUrl } = await startPeerOf(t, where);
+  const { httpUrl } = await settledPeer(t, where);
   const anna = new Listener(httpUrl, where);
   const [standard] = await anna.album(STANDARD.album, 4);
   const [, newOne] = await anna.album(BEST_OF.album, 3);

@@ -2,8 +2,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { chooseInPersonMenu, heardTo, PHONE, secondOf } from './visitor.ts';
@@ -11,7 +12,7 @@ import { chooseInPersonMenu, heardTo, PHONE, secondOf } from './visitor.ts';
 appTest('a corrected name keeps its likes and its music, on all devices', async (t, watch) => {
   const where = await home(t);
   await writeFile(join(where.music, 'a.wav'), wav({ seconds: 120, tags: tags('Lantern') }));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const { value: songs } = await until(
     'the song is scanned',
     SOON_MS,

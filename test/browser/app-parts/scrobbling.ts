@@ -1,11 +1,12 @@
 // Connecting to scrobbling services in the settings.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { PHONE } from './visitor.ts';
 
@@ -13,7 +14,7 @@ appTest('a person connects to both services, sees waiting and refused plays, and
   const server = await scrobbleServer(t);
   const where = await home(t);
   await writeFile(join(where.music, 'Bad.wav'), longSong('Bad', 0));
-  const peer = await startPeerOf(t, where, { internet: TEST_INTERNET });
+  const peer = await settledPeer(t, where, { internet: TEST_INTERNET });
   const page = await watch.visit(`${peer.httpUrl}/settings#scrobbling`, { name: 'Anna', device: PHONE });
   await page.getByRole('link', { name: 'Change on' }).waitFor();
   await page.goto(peer.loginLink());

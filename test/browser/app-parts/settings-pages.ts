@@ -3,8 +3,9 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { wav } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
@@ -84,7 +85,7 @@ appTest('Settings shows people only what they can use and the house has', async 
 });
 
 appTest('the computer’s login is explained once, and with the app menu only if there is an entry', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t), { name: 'kitchen' });
+  const peer = await settledPeer(t, await home(t), { name: 'kitchen' });
   const page = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Ben' });
   await page.locator('#keys').waitFor();
   const explainedOn: string[] = [];
@@ -103,7 +104,7 @@ appTest('the computer’s login is explained once, and with the app menu only if
   await page.getByRole('link', { name: 'Change on kitchen' }).click();
   await page.getByRole('heading', { name: 'kitchen’s login' }).waitFor();
 
-  const installed = await startPeerOf(t, await home(t), { name: 'study', isInAppMenu: true });
+  const installed = await settledPeer(t, await home(t), { name: 'study', isInAppMenu: true });
   await watch.visit(`${installed.httpUrl}/house/this-computer`, { name: 'Ben', page });
   await page.getByText('Open spotify-peer from the app menu on study').waitFor();
 });

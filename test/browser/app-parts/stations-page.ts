@@ -1,8 +1,9 @@
 // Managing stations on the Internet radio page.
 import { mp3 } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { becomesTrue, PHONE } from './visitor.ts';
@@ -11,7 +12,7 @@ import { labels } from './labels.ts';
 appTest('stations are added, found, imported, edited and removed, on all devices', async (t, watch) => {
   const jazz = { name: '<b>Jazz</b>', url: 'http://radio.example/jazz', countrycode: 'NL', codec: 'MP3', bitrate: 128 };
   const { internet, paths } = await stationDirectory(t, [jazz]);
-  const peer = await startPeerOf(t, await home(t), { internet });
+  const peer = await settledPeer(t, await home(t), { internet });
   const page = await watch.open();
   const phone = await watch.open(PHONE);
   for (const each of [page, phone]) {
@@ -44,7 +45,7 @@ appTest('stations are added, found, imported, edited and removed, on all devices
 });
 
 appTest('a local station that no owner has allowed says how to allow it', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const page = await watch.visit(`${peer.httpUrl}/stations`, { name: 'Anna' });
   watch.expect(/status of 400.*stations/);
   const buffer = Buffer.from(`#EXTINF:-1,Attic\n${peer.httpUrl}/attic`);
@@ -56,7 +57,7 @@ appTest('a local station that no owner has allowed says how to allow it', async 
 appTest(
   'a station disconnects for a phone call, and rejoins the broadcast when the system resumes it',
   async (t, watch) => {
-    const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
+    const peer = await settledPeer(t, await home(t), { internet: TEST_INTERNET });
     const sound = Buffer.concat([Buffer.from(head('audio/mpeg')), ...Array<Buffer>(60).fill(await mp3())]);
     const { url, paths, sockets } = await stationServer(t, { '/': (socket) => socket.write(sound) });
     await asMachine(peer, '/api/stations', { name: 'Harbour FM', url });

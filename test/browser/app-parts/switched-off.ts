@@ -1,6 +1,7 @@
 // A computer that was shut down stays in the house.
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
@@ -10,7 +11,7 @@ appTest(
   'a computer that was shut down shows as offline, also after a restart, until it is forgotten',
   async (t, watch) => {
     const where = await home(t);
-    const first = await startPeerOf(t, where, { name: 'desk' });
+    const first = await settledPeer(t, where, { name: 'desk' });
     const laptop = await machineWith(t, [WINDOW], { name: 'laptop' });
     const { household } = await first.core.session();
     await until(
@@ -30,7 +31,7 @@ appTest(
     );
     await first.stop();
 
-    const desk = await startPeerOf(t, where, { name: 'desk' });
+    const desk = await settledPeer(t, where, { name: 'desk' });
     t.match((await carryOut({ args: ['status', '--data', where.data], input: '' })).stdout, /^laptop +offline .*seen/m);
     const page = await watch.visit(`${desk.httpUrl}/house`, { name: 'Anna' });
     await page.locator('.window', { hasText: 'laptop' }).getByText('Offline since').waitFor();

@@ -1,7 +1,8 @@
 // Tests the sections and controls that each kind of visitor gets, in House and on the serving computer's page.
 import type { Page } from 'playwright-core';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { expandAll } from './sections.ts';
@@ -53,7 +54,7 @@ appTest('in a private house, each rank sees only what it may use', async (t, wat
 });
 
 appTest('in an open house, only the computer’s login changes the computer', async (t, watch) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const page = await watch.open();
   const visitors = [
     { who: 'a phone without a name', url: peer.httpUrl, sees: ['#logins', ...HOUSE] },

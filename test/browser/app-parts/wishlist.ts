@@ -1,6 +1,7 @@
 // Someone imports a history of music that they mostly don't own, and works through their wishlist.
 import { readFile } from 'node:fs/promises';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, MARKUP, SALT } from './house.ts';
@@ -27,7 +28,7 @@ const file = { name: 'History.json', mimeType: 'application/json', buffer: Buffe
 
 appTest('an import without its music makes a wishlist, which shrinks as the music arrives', async (t, watch) => {
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const page = await watch.visit(`${peer.httpUrl}/import`, { name: 'Anna', device: PHONE });
   const rows = page.locator('.wishlist-row');
   const startsWith = (name: string) => titlesBecome(() => rows.first().locator('b').allTextContents(), [name]);

@@ -6,7 +6,8 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
 import { TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { COVER, knowsSongs, type MadeAlbum, SALT, WINDOW } from '../app-parts/house.ts';
 
 export const LISTENER = 'Anna';
@@ -74,7 +75,7 @@ export async function toneHouse(
     }
   }
   const start = (changes?: Partial<PeerOptions>) =>
-    startPeerOf(t, where, { roles: ['users', 'recommendations'], internet: TEST_INTERNET, ...options, ...changes });
+    settledPeer(t, where, { roles: ['users', 'recommendations'], internet: TEST_INTERNET, ...options, ...changes });
   let peer = await start();
   await knowsSongs(peer, titles.length);
   const songs = await songsOf(peer);

@@ -40,7 +40,7 @@ t.test('a disk with a damaged id keeps its name and consent, but is not repaired
   for (const hasSpare of [true, false]) {
     if (!hasSpare) await rm(hidden(disk, 'disk-2.json'));
     await writeFile(hidden(disk, 'disk.json'), '');
-    clock.skip(61_000);
+    await clock.skip(61_000);
     t.match(await caughtUp(laptop), [{ id, state: 'complete', withData: true }]);
     for (const name of ['disk.json', 'disk-2.json']) t.match(await readFile(hidden(disk, name), 'utf8'), id);
   }
@@ -53,7 +53,7 @@ t.test('a disk with a damaged id keeps its name and consent, but is not repaired
   ]) {
     await writeFile(hidden(disk, name), '');
     const before = await hashesIn(disk);
-    clock.skip(61_000);
+    await clock.skip(61_000);
     t.match(await caughtUp(laptop), [{ state }]);
     t.strictSame(await hashesIn(disk), before);
   }
@@ -98,7 +98,7 @@ t.test('a failed claim is retried, but not while another computer writes to the 
   let remount = failWrites(t, hidden(disk, 'writer.json'), 'EROFS');
   await desk.api.post('storage/disks', { folder: disk });
   remount();
-  clock.skip(61_000);
+  await clock.skip(61_000);
   await caughtUp(desk, laptop);
   t.match(await readFile(hidden(disk, 'writer.json'), 'utf8'), laptop.peer.core.id);
 
@@ -107,7 +107,7 @@ t.test('a failed claim is retried, but not while another computer writes to the 
   await fill(laptop.music, { 'new.flac': song(5) });
   t.match(await caughtUp(desk, laptop), [{ state: 'failing', error: 'the disk is read-only' }]);
   remount();
-  clock.skip(61_000);
+  await clock.skip(61_000);
   t.match(await caughtUp(desk, laptop), [{ state: 'complete', songs: 5 }]);
 });
 
@@ -119,7 +119,7 @@ t.test('a disk that was read-only at the start catches up, although this compute
   const restarted = await computer(t, 'laptop', laptop, parts);
   t.match(await caughtUp(restarted), [{ state: 'failing', error: 'the disk is read-only' }]);
   remount();
-  clock.skip(61_000);
+  await clock.skip(61_000);
   t.match(await caughtUp(restarted), [{ state: 'complete', error: null, songs: 5 }]);
   t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
 });

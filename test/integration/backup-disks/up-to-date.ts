@@ -34,7 +34,6 @@ t.test('an edit is pending until it is saved, by itself or from another computer
   t.has([await cardOn(laptop), await itemsOn(disk)], [SAVED, items + 1]);
 
   const desk = await computer(t, 'desk');
-  await settled(laptop, desk);
   t.has(await cardOn(desk), SAVED);
   await desk.api.post('playlists', { profile: 'Guest', name: 'Kites' });
   t.has(await cardOn(desk), PENDING);

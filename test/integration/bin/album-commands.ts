@@ -12,7 +12,8 @@ import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { type FixtureTags, flac } from '../../fixtures/audio.ts';
 import { PROGRAM, quickly, run } from '../../fixtures/command.ts';
-import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('the very name wins over one that begins with it, and that over any other hit', async (t) => {
@@ -129,8 +130,8 @@ t.test(
     await put(here, 'ben', { artist: 'Ben Arlt', album: 'Hits', year: 1999, genre: 'Folk', title: 'Old', track: 1 });
     await put(here, '.', { artist: 'Ben Arlt', title: 'Loose' });
     // Without a cache, so that a song goes with its machine.
-    const peer = await startPeerOf(t, here, { cacheBytes: 0 });
-    const other = await startPeerOf(t, away, { cacheBytes: 0 });
+    const peer = await settledPeer(t, here, { cacheBytes: 0 });
+    const other = await settledPeer(t, away, { cacheBytes: 0 });
     await until(
       'all songs are known',
       SOON_MS,

@@ -6,7 +6,8 @@ import { COVERS, pngOf } from '../../../bin/demo/covers.ts';
 import { PEOPLE } from '../../../bin/demo/people.ts';
 import { writeMusic } from '../../../bin/demo/write-music.ts';
 import { coverId } from '../../../lib/music/sidecars.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('people of the demo play songs and albums that it has', async (t) => {
@@ -36,7 +37,7 @@ t.test('every machine shows all albums of the demo whole and with their covers',
         join(folders.music, 'Demo'),
         songs.map((song) => ({ ...song, seconds: 3 })),
       );
-      return startPeerOf(t, folders, { name });
+      return settledPeer(t, folders, { name });
     }),
   );
   const query = { words: '', order: 'name', seed: 0, limit: 100, offset: 0 } as const;

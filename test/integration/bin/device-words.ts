@@ -4,7 +4,6 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { type CommandHouse, commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { settled } from '../../fixtures/settled.ts';
 
 const as =
   ({ attempt }: CommandHouse) =>
@@ -55,7 +54,6 @@ t.test('words that name a device as a whole still do, and several readings are r
 t.test('a computer that is offline is named alone in the error', async (t) => {
   const house = await commandHouse(t);
   const attic = await computer(t, 'attic');
-  await settled(house.peer, attic.peer);
   await attic.peer.stop();
   await eventually(async () => (await house.peer.core.status()).members[0]?.state, 'left');
   t.match(await as(house)('play --on attic beta'), { code: 4, stderr: /no online device is named 'attic';/ });

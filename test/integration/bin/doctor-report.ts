@@ -9,8 +9,9 @@ import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { NetworkSpeakers } from '../../../peer/speakers/network-speakers.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { run } from '../../fixtures/command.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
-import { home, homeIn, networkNamed, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, homeIn, networkNamed, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const doctor = (data: string, file: string) => run('doctor', '--data', data, '--interface=lo', '--report', file);
@@ -20,8 +21,8 @@ t.test('the report has the exchanges with a speaker, but no names, songs, addres
   const folders = await homeIn(join((await home(t)).music, 'anna'));
   await writeFile(join(folders.music, 'a.wav'), wav({ seconds: 60, frequency: 300, tags: tags('For Anna') }));
   const network = networkNamed('anna');
-  const peer = await startPeerOf(t, folders, { name: 'annas-laptop', network });
-  await startPeerOf(t, await home(t), { name: 'annas-nas', network });
+  const peer = await settledPeer(t, folders, { name: 'annas-laptop', network });
+  await settledPeer(t, await home(t), { name: 'annas-nas', network });
   const client = await Client.local(folders.data);
   await eventually('they have met', async () => (await client.status()).members.length);
   await eventually('the song is known', async () => (await songsOf(peer)).length);

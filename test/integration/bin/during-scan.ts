@@ -5,11 +5,12 @@ import { song } from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const INCOMPLETE = /library is incomplete: attic is still scanning \(\d+ of 206 files/;
 
@@ -19,7 +20,7 @@ t.test('while another computer is scanning', async (t) => {
   const folders = await home(t);
   await fillForSlowScan(folders.music);
   const background = holdScan();
-  const attic = await startPeerOf(t, folders, { name: 'attic', background });
+  const attic = await busyPeer(t, folders, { name: 'attic', background });
 
   const own = await home(t);
   const hall = await computer(t, 'hall', own);
@@ -52,7 +53,7 @@ t.test('while another computer is scanning', async (t) => {
 t.test('--album waits for all songs of a waiting album', async (t) => {
   const folders = await home(t);
   await fillForSlowScan(folders.music);
-  const peer = await startPeerOf(t, folders, { background: holdScan() });
+  const peer = await busyPeer(t, folders, { background: holdScan() });
   const api = new Listener(peer.httpUrl, folders);
   await eventually(async () => (await api.get('status')).catalog.songs > 0, true);
 

@@ -12,8 +12,9 @@ import { findOnlineDevice } from '../../../bin/resolve/device.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 
 t.test('a misspelt or incomplete command gets one line of advice', async (t) => {
   const cases = {
@@ -29,7 +30,7 @@ t.test('a misspelt or incomplete command gets one line of advice', async (t) => 
 
 t.test('a computer without music or a speaker says what is missing', async (t) => {
   const folders = await home(t);
-  await settled(await startPeerOf(t, folders));
+  await settled(await settledPeer(t, folders));
   const run = (line: string) => quickly(...line.split(' '), '--data', folders.data);
   const isEmpty = /library is empty.* folders add/;
   t.match(await run('search'), { code: 0, stdout: isEmpty });

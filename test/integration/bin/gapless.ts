@@ -15,8 +15,9 @@ import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { cueTrack } from '../../fixtures/music/cue.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { writeScript } from '../../fixtures/speakers/mpv.ts';
-import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const mpv = (await findProgram('mpv')) ?? '';
@@ -36,15 +37,10 @@ const pcmOptions = (path: string): string[] => [
   '--audio-format=s16',
 ];
 
-async function startWith(t: Test, folders: Home, count: number) {
-  const peer = await startPeerOf(t, folders, { cacheBytes: 0 });
-  const { value } = await until(
-    'the songs are listed',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === count,
-  );
-  return { peer, data: folders.data, songs: value.toSorted((a, b) => a.track - b.track) };
+async function startWith(t: Test, folders: Home) {
+  const peer = await settledPeer(t, folders, { cacheBytes: 0 });
+  const songs = await songsOf(peer);
+  return { peer, data: folders.data, songs: songs.toSorted((a, b) => a.track - b.track) };
 }
 
 /** A peer with a FLAC image of three tracks. */
@@ -55,7 +51,7 @@ async function cueAlbum(t: Test, rate: number) {
   const tracks = STARTS.flatMap((at, i) => cueTrack(i + 1, `Part ${i + 1}`, `01 ${at}`));
   const sheet = ['PERFORMER "Ida"', 'TITLE "Set"', 'FILE "image.flac" WAVE', ...tracks, ''];
   await writeFile(join(folders.music, 'image.cue'), sheet.join('\n'));
-  return { ...(await startWith(t, folders, 3)), samples: await decoded(image) };
+  return { ...(await startWith(t, folders)), samples: await decoded(image) };
 }
 
 /** Reads a pipe at the pace of a sound card until mpv first closes it, since reopening a sound card is a gap too. */
@@ -171,7 +167,7 @@ await t.test('play levels each song once, also if mpv is set to apply ReplayGain
     const metadata = tags.flatMap((tag) => ['-metadata', tag]);
     execFileSync('ffmpeg', ['-v', 'error', ...input, ...metadata, join(folders.music, `${i}.flac`)]);
   }
-  const { data } = await startWith(t, folders, 3);
+  const { data } = await startWith(t, folders);
   const folder = t.testdir();
   const card = soundCard(t, folder, rate);
   const options = [...card.options, '--gapless-audio=yes', '--replaygain=track'];
@@ -189,7 +185,7 @@ await t.test('play levels each song once, also if mpv is set to apply ReplayGain
 await t.test('Enter and q skip a song, and Ctrl-C stops the album', withMpv, async (t) => {
   const folders = await home(t);
   await writeSongs(folders, [51, 52, 53, 54]);
-  const { peer, data, songs } = await startWith(t, folders, 4);
+  const { peer, data, songs } = await startWith(t, folders);
   const command = await startPlaying(t, { folder: t.testdir(), data }, ['--ao=null']);
   await command.hears('00:00:51');
   await command.press('ENTER');
@@ -213,7 +209,7 @@ await t.test('Enter and q skip a song, and Ctrl-C stops the album', withMpv, asy
 await t.test('the radio plays on in one mpv, past the songs that it chose at first', withMpv, async (t) => {
   const folders = await home(t);
   await writeSongs(folders, Array(12).fill(3));
-  const { data } = await startWith(t, folders, 12);
+  const { data } = await startWith(t, folders);
   const command = await startPlaying(t, { folder: t.testdir(), data }, ['--ao=null'], ['radio', '--artist', 'ida']);
   await until(
     'the fifth song plays',
@@ -229,7 +225,7 @@ await t.test('the radio plays on in one mpv, past the songs that it chose at fir
 await t.test('a queued song that cannot be read is reported, and the album plays on', withMpv, async (t) => {
   const folders = await home(t);
   await writeSongs(folders, [3, 3, 3]);
-  const { peer, data, songs } = await startWith(t, folders, 3);
+  const { peer, data, songs } = await startWith(t, folders);
   const audio = peer.core.audio.bind(peer.core);
   // The file goes only when mpv asks for it, so that the song is still listed when it is queued.
   peer.core.audio = async (id, request) => {

@@ -6,7 +6,8 @@ import t from 'tap';
 import { missingInterfaces } from '../../../bin/options/missing-interfaces.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
-import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a missing interface is named beside those that there are', async (t) => {
@@ -53,7 +54,7 @@ t.test('start says that it waits for a missing interface', async (t) => {
 });
 
 t.test('a peer whose interface is missing uses no other one, however long its start takes', async (t) => {
-  const one = await startPeerOf(t, await home(t), { name: 'one' });
+  const one = await settledPeer(t, await home(t), { name: 'one' });
   const { reconcileCopies } = OwnRegisters.prototype;
   t.teardown(() => (OwnRegisters.prototype.reconcileCopies = reconcileCopies));
   // the next to start has a slow disk, and hears others meanwhile
@@ -62,8 +63,8 @@ t.test('a peer whose interface is missing uses no other one, however long its st
     await new Promise((resolve) => setTimeout(resolve, 2_000));
     return reconcileCopies.call(this);
   };
-  const waiting = await startPeerOf(t, await home(t), { name: 'waiting', interfaces: ['wlan9'] });
-  const other = await startPeerOf(t, await home(t), { name: 'other' });
+  const waiting = await settledPeer(t, await home(t), { name: 'waiting', interfaces: ['wlan9'] });
+  const other = await settledPeer(t, await home(t), { name: 'other' });
   const namesOf = async (peer: typeof one): Promise<string[]> =>
     (await peer.core.status()).members.map(({ name }) => name);
   // a member is known by its messages before it has said its name

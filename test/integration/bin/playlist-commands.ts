@@ -7,7 +7,8 @@ import type { NamedProfile } from '../../../peer/user-data/base/profile.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { quickly, run } from '../../fixtures/command.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test(
@@ -35,13 +36,7 @@ t.test(
     ];
     await mkdir(join(here.music, 'Lists'));
     await writeFile(join(here.music, 'Lists', 'Évening.m3u'), Buffer.from(`\ufeff${lines.join('\r\n')}`, 'utf16le'));
-    const peer = await startPeerOf(t, here);
-    await until(
-      'both songs are known',
-      SOON_MS,
-      () => songsOf(peer),
-      ({ length }) => length === 2,
-    );
+    const peer = await settledPeer(t, here);
     const does = async (...args: readonly string[]): Promise<string> => {
       const { code, stdout, stderr } = await (args.includes('play') ? run : quickly)(...args, '--data', here.data);
       t.equal(code, 0, `${args.join(' ')} ${stderr}`);

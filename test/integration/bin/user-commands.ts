@@ -1,13 +1,14 @@
 // What people type to manage who has an account. Passwords come from stdin, or from a terminal that does not show them.
 import { spawn, spawnSync } from 'node:child_process';
 import t from 'tap';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, type Ended, PROGRAM, quickly } from '../../fixtures/command.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 t.test('scripts make the first owner, who then decides', async (t) => {
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const user = (args: readonly string[], ...passwords: readonly string[]): Promise<Ended> =>
     carryOut({
       args: ['user', ...args, '--data', where.data, ...(passwords.length > 0 ? ['--password-stdin'] : [])],
@@ -65,7 +66,7 @@ t.test('scripts make the first owner, who then decides', async (t) => {
 
 t.test('playlists and listening can be made private once there are accounts', async (t) => {
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const run = (...args: readonly string[]): Promise<Ended> =>
     quickly(...args, '--profile', 'Anna', '--data', where.data);
   t.match(await run('listening', 'private'), { code: 2, stderr: /requires a private house/ });
@@ -92,7 +93,7 @@ t.test(
   { skip: noTerminal },
   async (t) => {
     const where = await home(t);
-    const peer = await startPeerOf(t, where);
+    const peer = await settledPeer(t, where);
     const command = [process.execPath, PROGRAM, 'network', 'close', '--data', where.data]
       .map((word) => `'${word}'`)
       .join(' ');

@@ -1,12 +1,13 @@
 // How long a role has been held, as each machine tells it.
 import t from 'tap';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const EARLIER_MS = 3_000;
 
 t.test('a machine that came later tells the same time as the holder', async (t) => {
-  const first = await startPeerOf(t, await home(t));
+  const first = await settledPeer(t, await home(t));
   const heldMs = async (peer: typeof first): Promise<number> => (await peer.core.status()).leases.users?.heldMs ?? 0;
   await until(
     'it has held a role for a while',
@@ -14,7 +15,7 @@ t.test('a machine that came later tells the same time as the holder', async (t) 
     () => heldMs(first),
     (ms) => ms > EARLIER_MS,
   );
-  const later = await startPeerOf(t, await home(t));
+  const later = await settledPeer(t, await home(t));
   const times = (): Promise<number[]> => Promise.all([first, later].map(heldMs));
   const { value } = await until(
     'both tell the same',

@@ -2,18 +2,19 @@
 import t from 'tap';
 import type { Beat } from '../../../lib/protocol/messages.ts';
 import type { Heard } from '../../../peer/transport/transport.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a beat that was sent from another LAN has no say in the election', async (t) => {
-  const desktop = await startPeerOf(t, await home(t));
+  const desktop = await settledPeer(t, await home(t));
   const { neighbours, roles } = await desktop.core.session();
   await until('the desktop is the coordinator', SOON_MS, () => roles.coordinator, Boolean);
   let latest: (Heard & { readonly message: Beat }) | undefined;
   neighbours.on('message', ({ message, ...sender }) => {
     if (message.kind === 'beat' && message.pulse.coordinator !== null) latest = { ...sender, message };
   });
-  await startPeerOf(t, await home(t));
+  await settledPeer(t, await home(t));
   await until('the laptop follows it', SOON_MS, () => latest, Boolean);
 
   const { peer, bootId, message } = latest as NonNullable<typeof latest>;

@@ -6,7 +6,8 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
 const fileOf = (title: string, bytes = 70_000) => wav(tags(title), title, bytes);
@@ -19,9 +20,9 @@ async function adoption(t: Test) {
   const laptopHome = await home(t);
   for (const title of ['Kelp', 'Nettle']) await writeFile(join(studyHome.music, `${title}.wav`), fileOf(title));
   await writeFile(join(studyHome.music, 'Too long.wav'), fileOf('Too long', 2_000_000));
-  const study = await startPeerOf(t, studyHome);
+  const study = await settledPeer(t, studyHome);
   const small = { cacheBytes: 1_000_000 };
-  const before = await startPeerOf(t, laptopHome, small);
+  const before = await settledPeer(t, laptopHome, small);
   await eventually(() => titlesOn(before), ['Kelp', 'Nettle', 'Too long']);
   const ids = new Map((await songsOf(before)).map(({ title, id }) => [title, id as SongId]));
   const song = async (peer: Peer, title: string) => (await peer.core.session()).catalog.song(ids.get(title) as SongId);
@@ -30,10 +31,10 @@ async function adoption(t: Test) {
   await study.stop();
   await before.stop();
 
-  const desk = await startPeerOf(t, await home(t), { cacheBytes: 0 });
+  const desk = await settledPeer(t, await home(t), { cacheBytes: 0 });
   await eventually(async () => Boolean(await networkOf(desk)), true);
   await desk.core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Road trip' }));
-  const laptop = await startPeerOf(t, laptopHome, small);
+  const laptop = await settledPeer(t, laptopHome, small);
   await eventually(() => networkOf(laptop), await networkOf(desk));
   return { studyHome, laptop, desk, ids, song };
 }
@@ -51,7 +52,7 @@ t.test('a song that its owner deleted meanwhile goes when the owner returns', as
   const { studyHome, laptop, desk } = await adoption(t);
   await eventually(() => titlesOn(desk), ['Kelp', 'Nettle']);
   await rm(join(studyHome.music, 'Nettle.wav'));
-  const study = await startPeerOf(t, studyHome);
+  const study = await settledPeer(t, studyHome);
   for (const peer of [study, laptop, desk]) await eventually(() => titlesOn(peer), ['Kelp', 'Too long']);
   t.equal(await networkOf(study), await networkOf(desk), 'the owner has adopted the id too');
 });

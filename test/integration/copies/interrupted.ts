@@ -21,7 +21,7 @@ t.test('a song that was given up while its computer was off is copied when it re
   await laptop.peer.stop();
   background.release('copies');
   await eventually(async () => {
-    await clock.skip(BACKOFF_MS);
+    await clock.skipWhileBusy(BACKOFF_MS);
     return desk.events.some(({ event }) => event === 'copy-failed');
   }, true);
 

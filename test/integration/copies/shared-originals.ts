@@ -98,7 +98,6 @@ t.test('an overfull cache keeps the spares of songs that went while its computer
       if (lost === 'file') await rm(join(laptop.music, 'Rain.wav'));
       else for (const title of ['Rain', 'Snow']) await rm(join(laptop.music, `${title}.wav`));
       laptop = await computer(t, 'laptop', laptop, { cacheBytes: 0 });
-      await eventually(async () => (await laptop.peer.core.status()).catalog.scanning, false);
       const { cache, copies } = await laptop.peer.core.session();
       await copies.keeping.settled();
       const verdicts = () => cache.chunks.payloads().map((payload) => copies.eviction.judge(payload));

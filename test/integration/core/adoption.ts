@@ -13,12 +13,13 @@ import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { TRUE } from '../../../peer/replication/replication.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
 import { withFfmpeg } from '../../fixtures/music/images.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
 /** The lowest id, which every computer without playlists adopts. */
@@ -46,8 +47,8 @@ async function house(t: Test, { bytes = 70_000, ...options }: Partial<PeerOption
   const kelp = join(studyHome.music, 'Kelp.wav');
   await writeFile(kelp, wav(tags('Kelp'), 'Kelp', bytes));
   await writeFile(join(laptopHome.music, 'Nettle.wav'), wav(tags('Nettle'), 'Nettle', 70_000));
-  const study = await startPeerOf(t, studyHome);
-  const laptop = await startPeerOf(t, laptopHome, options);
+  const study = await settledPeer(t, studyHome);
+  const laptop = await settledPeer(t, laptopHome, options);
   await eventually(() => titlesOn(laptop), ['Kelp', 'Nettle']);
   return { study, laptop, kelp, song: await idOf(laptop, 'Kelp') };
 }
@@ -132,7 +133,7 @@ t.test(
 );
 
 t.test('the old session evicts nothing more', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const { eviction } = (await peer.core.session()).copies;
   const payload = randomId<PayloadId>();
   const verdict = eviction.verdictOn(payload);
@@ -164,7 +165,7 @@ t.test('a scan that is under way finds every song', async (t) => {
   const titles = Array.from({ length: 90 }, (_, i) => `Song ${i}`).sort();
   for (const title of titles) await writeFile(join(where.music, `${title}.wav`), wav(tags(title), title, 70_000));
   const events: string[] = [];
-  const peer = await startPeerOf(t, where, { log: (event) => void events.push(event) });
+  const peer = await settledPeer(t, where, { log: (event) => void events.push(event) });
   await adopt(peer);
   await eventually(() => titlesOn(peer), titles);
   await eventually(async () => events.includes('scanned'), true);
@@ -172,7 +173,7 @@ t.test('a scan that is under way finds every song', async (t) => {
 });
 
 t.test('the next session answers a request that the old one could not finish', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const { replica } = await peer.core.session();
   const { status } = peer.core;
   peer.core.status = async () => {

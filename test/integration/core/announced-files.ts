@@ -9,7 +9,8 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Files with the same `frequency` have the same audio. */
@@ -47,13 +48,7 @@ async function machine(t: Test, files: Record<string, Buffer | string>) {
   };
   for (const [name, content] of Object.entries(files)) write(name, content);
   const start = async (options?: Partial<PeerOptions>): Promise<Peer> => {
-    const started = await startPeerOf(t, place, options);
-    await until(
-      'the scan has ended',
-      SOON_MS,
-      () => started.core.status(),
-      ({ catalog }) => !catalog.scanning,
-    );
+    const started = await settledPeer(t, place, options);
     return started;
   };
   let peer = await start();

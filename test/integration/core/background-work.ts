@@ -7,13 +7,15 @@ import { Tasks } from '../../../lib/async/tasks.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { computer, hashesIn } from '../../fixtures/computer.ts';
+import { computer, type Computer, hashesIn } from '../../fixtures/computer.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
+import { interrupt, settledPeer } from '../../fixtures/peer.ts';
 import { startProgram } from '../../fixtures/released.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { GROUP, type Home, home, networkOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { GROUP, type Home, home, networkOf, tags } from '../../fixtures/whole-peer.ts';
 
 const SONGS = 12;
 
@@ -34,7 +36,7 @@ t.test('settled computers have finished scanning, replicating, copying, restorin
   const atticHome = await withSongs(t);
   const hallHome = await home(t);
   const to = (await home(t)).music;
-  const attic = await startPeerOf(t, atticHome, { name: 'attic', graceMs: 100 });
+  const attic = await settledPeer(t, atticHome, { name: 'attic', graceMs: 100 });
   const hall = await computer(t, 'hall', hallHome);
   await settled(attic, hall);
   t.match((await hall.peer.core.status()).catalog, { songs: SONGS });
@@ -48,6 +50,37 @@ t.test('settled computers have finished scanning, replicating, copying, restorin
   await hall.api.post('storage', { cacheBytes: 0 });
   await settled(attic, hall);
   t.equal(await countIn(hall, '.chunks'), 0);
+});
+
+t.test('a computer has its network id, songs and copies as soon as it has started', async (t) => {
+  const attic = await computer(t, 'attic', await withSongs(t));
+  t.match(await attic.peer.core.status(), { network: { id: /./ }, catalog: { songs: SONGS } });
+
+  const hall = await computer(t, 'hall');
+  t.equal(await countIn(hall, '.chunks'), SONGS);
+});
+
+t.test('stopping and skipping time wait for a running task, unless the test asks for an interruption', async (t) => {
+  const clock = new SkippingClock();
+  const attic = await computer(t, 'attic', undefined, { clock });
+  const hall = await computer(t, 'hall', undefined, { network: `${networkOf(t)}-other` });
+
+  /** Whether a task that takes two seconds has finished by the end of the action. */
+  const waitsForTask = async ({ peer }: Computer, action: () => Promise<void>): Promise<boolean> => {
+    let isFinished = false;
+    const { tasks } = await peer.core.session();
+    const task = tasks.add('chore', { onError: () => undefined }, async (signal) => {
+      isFinished = await sleep(2_000, true, { signal });
+    });
+    task.request();
+    await action();
+    return isFinished;
+  };
+
+  t.equal(await waitsForTask(attic, () => clock.skip(1)), true);
+  t.equal(await waitsForTask(attic, () => clock.skipWhileBusy(1)), false);
+  t.equal(await waitsForTask(attic, () => attic.peer.stop()), true);
+  t.equal(await waitsForTask(hall, () => interrupt(hall.peer)), false);
 });
 
 t.test('a running program can be awaited too', async (t) => {
@@ -101,7 +134,7 @@ t.test('stopping a peer leaves no task running or planned, also from its earlier
   await sleep(0);
   t.ok(running.size > 10, 'most tasks are running');
 
-  await laptop.peer.stop();
+  await interrupt(laptop.peer);
   t.strictSame([...running], []);
   t.strictSame(
     [...tasks].flatMap(([task, name]) => (task.isStopped && !task.isBusy ? [] : name)),

@@ -3,7 +3,8 @@ import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { exposureNotices } from '../../../bin/output/exposure.ts';
 import { serve } from '../../fixtures/houses/http-server.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PUBLIC_CLIENTS: Record<string, string>[] = [
@@ -24,7 +25,7 @@ const shows = (peer: Peer, pattern: RegExp) =>
   );
 
 t.test('an open network refuses internet clients that a proxy reports', async (t) => {
-  const peer = await startPeerOf(t, await home(t), { advertise: [{ host: '192.168.1.5', port: 17_784 }] });
+  const peer = await settledPeer(t, await home(t), { advertise: [{ host: '192.168.1.5', port: 17_784 }] });
   const { ask, own } = await serve(t, peer.core);
   for (const headers of PUBLIC_CLIENTS) {
     t.equal((await ask('/api/status', { headers })).status, 403, JSON.stringify(headers));
@@ -36,7 +37,7 @@ t.test('an open network refuses internet clients that a proxy reports', async (t
 });
 
 t.test('advertising a public name keeps that access, with a warning until the network is private', async (t) => {
-  const peer = await startPeerOf(t, await home(t), { advertise: [{ host: 'music.example.org', port: 17_784 }] });
+  const peer = await settledPeer(t, await home(t), { advertise: [{ host: 'music.example.org', port: 17_784 }] });
   const { ask } = await serve(t, peer.core);
   t.equal((await ask('/api/status', { headers: { 'x-forwarded-for': '203.0.113.5' } })).status, 200);
   t.match(await noticesOf(peer), 'Anyone on the internet who can reach music.example.org');
@@ -46,9 +47,9 @@ t.test('advertising a public name keeps that access, with a warning until the ne
 
 t.test('closing a network lists the computers that are still open, until each has joined', async (t) => {
   const deskHome = await home(t);
-  let desk = await startPeerOf(t, deskHome, { name: 'desk' });
-  const attic = await startPeerOf(t, await home(t), { name: 'attic' });
-  const nas = await startPeerOf(t, await home(t), { name: 'nas' });
+  let desk = await settledPeer(t, deskHome, { name: 'desk' });
+  const attic = await settledPeer(t, await home(t), { name: 'attic' });
+  const nas = await settledPeer(t, await home(t), { name: 'nas' });
   const knowsBoth = async () => {
     const { household } = await desk.core.session();
     return [attic, nas].every(({ core }) => household.has(core.id) && desk.core.nameOf(core.id) !== '');
@@ -62,7 +63,7 @@ t.test('closing a network lists the computers that are still open, until each ha
   t.ok(attic.core.open, 'nobody is moved without their owner');
 
   await desk.stop();
-  desk = await startPeerOf(t, deskHome);
+  desk = await settledPeer(t, deskHome);
   await attic.core.network.join(code as string);
   const { value } = await shows(desk, /\[x\] attic: joined/);
   t.match(value, '[ ] nas: not joined yet');

@@ -3,7 +3,8 @@ import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const shownBy = async (peer: Peer): Promise<string | null | undefined> =>
@@ -23,10 +24,10 @@ for (const wasAlone of [true, false]) {
   t.test(`the password of ${history} still works everywhere after it adopts another network id`, async (t) => {
     const laptopHome = await home(t);
     const deskHome = await home(t);
-    let laptop = await startPeerOf(t, laptopHome);
+    let laptop = await settledPeer(t, laptopHome);
     const old = await passwordOf(laptop);
     if (!wasAlone) {
-      const other = await startPeerOf(t, await home(t));
+      const other = await settledPeer(t, await home(t));
       await passwordOf(other);
       await (await other.core.session()).ownRegisters.setLeaving(true);
       await waitUntil('the other computer has written something', async () =>
@@ -37,12 +38,12 @@ for (const wasAlone of [true, false]) {
     await laptop.stop();
 
     // A network with a playlist never gives way.
-    const desk = await startPeerOf(t, deskHome);
+    const desk = await settledPeer(t, deskHome);
     const current = await passwordOf(desk);
     await desk.core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Road trip' }));
     t.notOk(await accepts(desk, old), 'the networks are separate at first');
 
-    laptop = await startPeerOf(t, laptopHome);
+    laptop = await settledPeer(t, laptopHome);
     await waitUntil('both show the same password', async () => (await shownBy(laptop)) === current);
     t.ok(await accepts(laptop, old));
     t.ok(await accepts(laptop, current));
@@ -52,7 +53,7 @@ for (const wasAlone of [true, false]) {
     t.equal(await shownBy(desk), current);
 
     await desk.stop();
-    laptop = await startPeerOf(t, laptopHome);
+    laptop = await settledPeer(t, laptopHome);
     t.ok(await accepts(laptop, old), 'and after a restart');
   });
 }

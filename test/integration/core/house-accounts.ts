@@ -8,15 +8,16 @@ import type { Account } from '../../../peer/user-data/accounts/account.ts';
 import { Logins } from '../../../peer/user-data/logins.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
 
 const PASSWORD = 'seven red boats';
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> =>
-  startPeerOf(t, home, { roles: [], ...options });
+  settledPeer(t, home, { roles: [], ...options });
 const add = (peer: Peer, name: string, rank: Account['rank'] = 'member', password = PASSWORD): Promise<Account> =>
   peer.core.people(({ accounts }) => accounts.add({ name, rank, password }));
 const namesOf = async (peer: Peer): Promise<string> =>

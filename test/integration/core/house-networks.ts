@@ -6,14 +6,15 @@ import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
 
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> =>
-  startPeerOf(t, home, { roles: [], ...options });
+  settledPeer(t, home, { roles: [], ...options });
 const make = async (peer: Peer, name: string, profile = 'Nora'): Promise<PlaylistId> =>
   (await peer.core.people(({ playlists }) => playlists.create(profileNamed(profile), { name }))).id;
 const listsOf = async (peer: Peer): Promise<string> =>
@@ -78,21 +79,9 @@ t.test('who joins while the others are off, and makes things, is one with them a
   const one = await home(t);
   const a = await start(t, one, { name: 'a' });
   await make(a, 'Mix');
-  await until(
-    'it has a network',
-    SOON_MS,
-    () => a.core.network.show(),
-    ({ id }) => id !== '',
-  );
   const networkKey = (await a.core.network.close({ newKey: false })).code as string;
   await a.stop();
   const b = await start(t, await home(t), { name: 'b', networkKey });
-  await until(
-    'it has a network of its own',
-    SOON_MS,
-    () => b.core.network.show(),
-    ({ id }) => id !== '',
-  );
   await make(b, 'Alone');
   const c = await start(t, await home(t), { name: 'c', networkKey });
   await shows(c, 'Alone');
@@ -112,12 +101,6 @@ t.test(
     await make(a, 'Mix');
     const code = (await a.core.network.close({ newKey: false })).code as string;
     const b = await start(t, await home(t), { name: 'b' });
-    await until(
-      'it has a network of its own',
-      SOON_MS,
-      () => b.core.network.show(),
-      ({ id }) => id !== '',
-    );
     await make(b, 'Own');
     await b.core.network.join(code);
     await shows(b, 'Mix');

@@ -17,9 +17,10 @@ import type { People } from '../../../peer/user-data/user-data.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -44,13 +45,7 @@ class Computer {
   }
 
   async start(options: Partial<PeerOptions> = {}): Promise<this> {
-    this.peer = await startPeerOf(this.#t, this.home, { roles: [], ...options });
-    await until(
-      'it has a network',
-      SOON_MS,
-      () => this.network.show(),
-      ({ id }) => id !== '',
-    );
+    this.peer = await settledPeer(this.#t, this.home, { roles: [], ...options });
     return this;
   }
 

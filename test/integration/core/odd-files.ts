@@ -7,7 +7,8 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac, id3v1, inMidStream, mp3, opus } from '../../fixtures/audio.ts';
 import { frame, latin1, tag, unsynchronise, utf16 } from '../../fixtures/music/id3v2-frames.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A sound that no other call makes, behind these tags. */
@@ -28,13 +29,7 @@ async function sharing(
     mkdirSync(dirname(join(place.music, name)), { recursive: true });
     writeFileSync(join(place.music, name), bytes);
   }
-  const peer = await startPeerOf(t, place);
-  await until(
-    'everything was read',
-    SOON_MS,
-    () => peer.core.status(),
-    ({ catalog }) => !catalog.scanning,
-  );
+  const peer = await settledPeer(t, place);
   return { peer, music: place.music };
 }
 
@@ -204,7 +199,7 @@ t.test('a code page that a person names settles what cannot be told, and is reme
     [undefined, 'Ян'],
     ['auto', 'ßí'],
   ] as const) {
-    const peer = await startPeerOf(t, place, { tagEncoding });
+    const peer = await settledPeer(t, place, { tagEncoding });
     await until(
       `${tagEncoding ?? 'nothing said'}: it is ${title}`,
       SOON_MS,

@@ -1,7 +1,8 @@
 // The order in which the parts of a peer learn of changes and stop. Both follow from the order in which they open.
 import t from 'tap';
 import { COPIES, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 /** Records the first call of each method, which is given as `[label, object, method name]`. */
 function recordOrder(methods: readonly (readonly [string, object, string])[]): Set<string> {
@@ -17,7 +18,7 @@ function recordOrder(methods: readonly (readonly [string, object, string])[]): S
 }
 
 t.test('the catalog and the user data learn of a change before the parts that read them', async (t) => {
-  const { core } = await startPeerOf(t, await home(t), { name: 'attic' });
+  const { core } = await settledPeer(t, await home(t), { name: 'attic' });
   const { replica, catalog, people, settled, trash, copies } = await core.session();
   const called = recordOrder([
     ['catalog', catalog, 'refresh'],
@@ -39,7 +40,7 @@ t.test('the catalog and the user data learn of a change before the parts that re
 });
 
 t.test('a peer stops its services, hands over its roles, says goodbye, and then closes its data', async (t) => {
-  const peer = await startPeerOf(t, await home(t), { name: 'attic' });
+  const peer = await settledPeer(t, await home(t), { name: 'attic' });
   const { core, features } = peer;
   const session = await core.session();
   const steps = [

@@ -8,7 +8,6 @@ t.test('a new computer joins one house, and its status names the other', async (
   for (const name of ['family', 'lodger']) {
     const one = await computer(t, name);
     await one.api.post('playlists', { profile: name, name, songs: [] });
-    await eventually(async () => (await one.api.get('network')).id !== '', true);
     houses.push({ name, folders: one, id: (await one.api.get('network')).id });
     await one.peer.stop();
   }

@@ -8,11 +8,12 @@ import { openHttp } from '../../../peer/http/server/server.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { NO_FEATURES } from '../../fixtures/houses/http-server.ts';
 import { lostHouse } from '../../fixtures/houses/lost-house.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const FAMILY = { Anna: 'owner', Olaf: 'owner', Ben: 'member', Gil: 'guest' } as const;
 
@@ -39,7 +40,7 @@ async function loginsOf(browser: Browser): Promise<string> {
 
 t.test('the first owner keeps the computer login, also after a new link and a restart', async (t) => {
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const browser = await linked(peer);
   await browser.ask('/api/network/close', {});
   await browser.ask('/api/users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
@@ -48,7 +49,7 @@ t.test('the first owner keeps the computer login, also after a new link and a re
   t.equal(await openLink(browser, peer.loginLink()), '/');
   t.equal((await browser.ask('/api/users/add', { name: 'Ben', password: PASSWORD })).status, 200);
   await peer.stop();
-  t.equal(await loginsOf(browser.at((await startPeerOf(t, where)).httpUrl)), 'Anna and computer');
+  t.equal(await loginsOf(browser.at((await settledPeer(t, where)).httpUrl)), 'Anna and computer');
 });
 
 t.test('with both logins, a browser manages the computer but sees and acts only as the account', async (t) => {
@@ -150,7 +151,7 @@ t.test('a cookie from release 0.3 still works, and logging in does not extend it
   // Earlier releases made a house private without setting a salt.
   const path = join(where.data, 'settings.json');
   await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), loginSalt: undefined }));
-  const { core } = await startPeerOf(t, where);
+  const { core } = await settledPeer(t, where);
   const clock = new ManualClock();
   const server = await openHttp({
     core,
@@ -206,7 +207,7 @@ t.test('logging out other browsers ends their logins, streams and codes, also af
   t.equal(await loginsOf(await scanned(peer, unused)), 'none');
   t.equal((await asMachine(peer, '/api/folders')).status, 200);
   await peer.stop();
-  const { httpUrl } = await startPeerOf(t, where);
+  const { httpUrl } = await settledPeer(t, where);
   t.strictSame(await Promise.all(browsers.map((browser) => loginsOf(browser.at(httpUrl)))), expected);
 });
 
@@ -226,7 +227,7 @@ t.test('a link starts its own session, unless the page is only moving to another
 
 t.test('going private ends the logins, streams and codes of other browsers, also after a restart', async (t) => {
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const desktop = await linked(peer);
   const phone = await linked(peer);
   const reloaded = desktop.at(peer.httpUrl);
@@ -241,7 +242,7 @@ t.test('going private ends the logins, streams and codes of other browsers, also
   t.equal(await loginsOf(reloaded), 'computer', 'the browser that asked may have missed the response');
   t.equal((await asMachine(peer, '/api/network/close', {})).status, 200);
   await peer.stop();
-  const { httpUrl } = await startPeerOf(t, where);
+  const { httpUrl } = await settledPeer(t, where);
   const logins = await Promise.all([desktop, reloaded, phone].map((browser) => loginsOf(browser.at(httpUrl))));
   t.strictSame(logins, ['computer', 'computer', 'none']);
 });
@@ -261,11 +262,11 @@ t.test('commands that enter a private house log browsers out, and say how to log
 t.test('starting with a join code logs browsers out only the first time', async (t) => {
   const where = await home(t);
   const networkKey = (await (await privateHouse(t, {})).core.network.show()).code as string;
-  let peer = await startPeerOf(t, where);
+  let peer = await settledPeer(t, where);
   for (const expected of ['none', 'computer']) {
     const browser = await linked(peer);
     await peer.stop();
-    peer = await startPeerOf(t, where, { networkKey });
+    peer = await settledPeer(t, where, { networkKey });
     t.equal(await loginsOf(browser.at(peer.httpUrl)), expected);
   }
 });
@@ -273,7 +274,7 @@ t.test('starting with a join code logs browsers out only the first time', async 
 t.test('the browser that restores a private house keeps its login throughout, even if a step fails', async (t) => {
   const { disk: from } = await lostHouse(t, { songs: 12, isPrivate: true });
   const where = await home(t);
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const desktop = await linked(peer);
   const phone = await linked(peer);
   let meanwhile: string[] = [];
@@ -286,5 +287,5 @@ t.test('the browser that restores a private house keeps its login throughout, ev
   t.equal((await desktop.ask('/api/backup-disk/setup', { from, to: where.music, backup, passwords })).status, 500);
   t.strictSame(meanwhile, ['computer', 'none']);
   await peer.stop();
-  t.equal(await loginsOf(desktop.at((await startPeerOf(t, where)).httpUrl)), 'computer');
+  t.equal(await loginsOf(desktop.at((await settledPeer(t, where)).httpUrl)), 'computer');
 });

@@ -21,6 +21,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { demoPower } from '../../fixtures/parts/demo-power.ts';
 import { damagedHome } from '../../fixtures/faults/damaged-database.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
@@ -28,7 +29,7 @@ import { computer } from '../../fixtures/computer.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
 import { scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { stationDirectory } from '../../fixtures/internet/station-server.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 
@@ -131,7 +132,7 @@ async function useBackupDisk(t: Test): Promise<void> {
 
 async function joinNearby(t: Test): Promise<void> {
   const kitchen = await privateHouse(t, { Anna: 'owner' }, undefined, { http: { port: 0 } });
-  const api = clientOf(await startPeerOf(t, await home(t)));
+  const api = clientOf(await settledPeer(t, await home(t)));
   await until(
     'the private computer is found',
     SOON_MS,
@@ -151,7 +152,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
     writeFileSync(join(folders.music, `${track}.lrc`), '[00:00.10]Hello');
   }
   const jazz = { name: 'Jazz', url: 'http://radio.example/' };
-  const peer = await startPeerOf(t, folders, {
+  const peer = await settledPeer(t, folders, {
     internet: (await stationDirectory(t, [jazz])).internet,
     demo: demoPower(SIMULATED).power,
     startAtLogin: { get: async () => ({ state: 'off' }), set: async () => ({ state: 'on' }) },
@@ -392,7 +393,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/albums/:id/cover/reject', { params: { id: coverless } });
   await api('POST /api/history/forget', { body: { profile } });
 
-  const visitor = await startPeerOf(t, await home(t));
+  const visitor = await settledPeer(t, await home(t));
   await until(
     'they meet',
     SOON_MS,

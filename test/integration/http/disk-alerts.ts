@@ -3,7 +3,8 @@ import { open, rename, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a damaged file and a missing music folder each show in the metrics', async (t) => {
@@ -11,7 +12,7 @@ t.test('a damaged file and a missing music folder each show in the metrics', asy
   const path = join(folders.music, 'song.wav');
   await writeFile(path, wav({ seconds: 2, tags: tags('song') }));
   await utimes(path, 1e9, 1e9);
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const reaches = async (expected: string): Promise<void> => {
     const gauges = async (): Promise<string> => {
       const text = await (await fetch(`${peer.httpUrl}/metrics`)).text();

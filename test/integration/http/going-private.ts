@@ -2,8 +2,9 @@
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, asMachine, browserOf, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ANNA = { name: 'Anna', password: PASSWORD };
@@ -23,7 +24,7 @@ const seesPrivate = (peer: Peer, count: number): Promise<unknown> =>
   );
 
 t.test('a bad name or password changes nothing, and a good one becomes the owner with their playlists', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   await asMachine(peer, '/api/playlists', { profile: 'Ana', name: 'Hers' });
   await asMachine(peer, '/api/profiles/rename', { from: 'Ana', to: 'Anna' });
   t.equal(await close(peer, { ...ANNA, password: 'short' }), 400);
@@ -49,10 +50,10 @@ t.test('a house that was left private without an owner gets one, and keeps its j
 t.test("a computer joins the chosen private one with its own login and an owner's password", async (t) => {
   // A computer that only listens on loopback announces no web port.
   const kitchen = await privateHouse(t, { Anna: 'owner', Ben: 'member' }, undefined, { http: { port: 0 } });
-  const neighbour = await startPeerOf(t, await home(t));
+  const neighbour = await settledPeer(t, await home(t));
   await neighbour.core.network.close({ newKey: false });
   await addPeople(neighbour, { Anna: 'owner' });
-  const laptop = await startPeerOf(t, await home(t));
+  const laptop = await settledPeer(t, await home(t));
   await seesPrivate(laptop, 2);
   const path = '/api/network/join-nearby';
   const body = { peer: kitchen.core.id, ...ANNA };

@@ -8,8 +8,9 @@ import { hostnameOf } from '../../../peer/http/auth/origins.ts';
 import { withHostname } from '../../fixtures/faults/hostname.ts';
 import { type Answer, askAt, failed, serve } from '../../fixtures/houses/http-server.ts';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
-import { home, networkNamed, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { core, ids } = await startLonePeer(t);
@@ -247,7 +248,7 @@ t.test('a stranger neither points a name here nor posts from another site', asyn
 });
 
 t.test("a router's name opens its own computer and may call the others, and similar names may not", async (t) => {
-  const start = async (name: string) => startPeerOf(t, await home(t), { http: { port: 0 }, name });
+  const start = async (name: string) => settledPeer(t, await home(t), { http: { port: 0 }, name });
   const nas = await withHostname('NAS.example.com', () => start('cellar'));
   const desk = await withHostname('desk', () => start('study'));
   const nasPort = Number(new URL(nas.httpUrl).port);

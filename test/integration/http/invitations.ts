@@ -5,11 +5,12 @@ import { INVITATION_LIFE_MS } from '../../../lib/limits.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { type Asked, Browser } from '../../fixtures/clients/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const CHOSEN = 'my own password';
@@ -163,7 +164,7 @@ t.test('two people who used one invitation on separated computers keep their own
   const anna = await browserOf(maker, 'Anna');
   const bens = await invite(anna, 'Ben');
   const secret = await invite(anna, 'Ivy');
-  const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
+  const other = await settledPeer(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
   await arrives(other, secret);
   const logIn = async (peer: Peer, password: string): Promise<Browser> => {
     const browser = new Browser(peer.httpUrl);
@@ -179,9 +180,9 @@ t.test('two people who used one invitation on separated computers keep their own
   await maker.stop();
   await eventually(async () => (await other.core.session()).members.isOnline(maker.core.id), false);
   await use(other, 'the first Ivy');
-  await use(await startPeerOf(t, homes[0]), 'the second Ivy');
+  await use(await settledPeer(t, homes[0]), 'the second Ivy');
 
-  for (const peer of await Promise.all(homes.map((where) => startPeerOf(t, where)))) {
+  for (const peer of await Promise.all(homes.map((where) => settledPeer(t, where)))) {
     await eventually(() => peer.core.people(({ playlists }) => playlists.all().length), 3);
     t.equal(await check(peer, bens), 200);
     for (const own of ['the first Ivy', 'the second Ivy']) {
@@ -200,7 +201,7 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
   const bens = await invite(anna, 'Ben', { rank: 'owner' });
   const cleos = await invite(anna, 'Cleo');
   const doras = await invite(anna, 'Dora');
-  const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
+  const other = await settledPeer(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
   await arrives(other, doras);
 
   const playlistsOf = async (browser: Browser): Promise<string[]> =>
@@ -226,9 +227,9 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
   await maker.stop();
   await eventually(async () => (await other.core.session()).members.isOnline(maker.core.id), false);
   await accept(other, doras);
-  const uses = [await use(other, 'the first Ben'), await use(await startPeerOf(t, homes[0]), 'the second Ben')];
+  const uses = [await use(other, 'the first Ben'), await use(await settledPeer(t, homes[0]), 'the second Ben')];
 
-  const [here, there] = await Promise.all([startPeerOf(t, homes[0]), startPeerOf(t, homes[1])]);
+  const [here, there] = await Promise.all([settledPeer(t, homes[0]), settledPeer(t, homes[1])]);
   for (const peer of [here, there]) {
     await eventually(() => peer.core.people(({ playlists }) => playlists.all().length), 5);
     t.strictSame(await namesAt(peer, '/api/users'), ['Anna', 'Dora']);
@@ -263,7 +264,7 @@ t.test('an invitation survives a restart, and stays out of an open house and of 
   const before = await privateHouse(t, { Anna: 'owner' }, where);
   const secret = await invite(await browserOf(before, 'Anna'), 'Ben');
   await before.stop();
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   t.equal(await check(peer, secret), 200);
   await peer.core.network.open();
   t.equal(await check(peer, secret), 404);

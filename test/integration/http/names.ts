@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { PROFILE, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, browserOf, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
-import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
 const namesOn = async (peer: Peer): Promise<string[]> =>
@@ -27,7 +27,7 @@ t.test('an account, an invitation or a rename cannot imitate a name with invisib
 });
 
 t.test('names with joiners stay usable, and so do lookalikes that are already stored', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const use = async (profile: string, name = 'Mix'): Promise<string | undefined> =>
     (await asMachine(peer, '/api/playlists', { profile, name })).json.error?.code;
   const names = ['Fred', 'علی\u200cرضا', '👩\u200d🚀'];
@@ -46,8 +46,7 @@ t.test('names with joiners stay usable, and so do lookalikes that are already st
 t.test('an open house removes a mistyped name without losing any data', async (t) => {
   const where = await home(t);
   await writeFile(join(where.music, 'Kelp.wav'), wav(tags('Kelp'), 'Kelp', 70_000));
-  const peer = await startPeerOf(t, where);
-  await eventually(async () => (await songsOf(peer)).length, 1);
+  const peer = await settledPeer(t, where);
   const song = (await songsOf(peer))[0]?.id;
   await asMachine(peer, '/api/plays', { profile: 'Anan', song, listenedMs: 1_000 });
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Mix' });
@@ -67,7 +66,7 @@ t.test('an open house removes a mistyped name without losing any data', async (t
 });
 
 t.test('a removed name stays off the list when the house goes private', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const { replica } = await peer.core.session();
   await replica.write([
     { key: PROFILE_KEY.of({ profile: profileNamed('Anan').profile }), value: PROFILE.encode({ name: 'Anan' }) },

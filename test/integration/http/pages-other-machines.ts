@@ -12,8 +12,9 @@ import type { Peer } from '../../../peer/peer.ts';
 import { decodeHello, encodeHello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { WebPages } from '../../../peer/transport/http-addresses.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, type Home, networkNamed, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, type Home, networkNamed, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A port that is open to the house, which makes the machine one of those that others may go on from. */
@@ -54,11 +55,11 @@ const knowsPage = (peer: Peer, origin: string): Promise<unknown> =>
   );
 
 t.test('a page reads another machine of its network in ranges, and no other site does', async (t) => {
-  const here = await startPeerOf(t, await home(t), { http });
+  const here = await settledPeer(t, await home(t), { http });
   const music = await home(t);
   await writeFile(join(music.music, 'a.wav'), wav({ seconds: 1, tags: tags('A') }));
-  const there = await startPeerOf(t, music, { http });
-  const stranger = await startPeerOf(t, await home(t), { http, network: networkNamed('neighbours') });
+  const there = await settledPeer(t, music, { http });
+  const stranger = await settledPeer(t, await home(t), { http, network: networkNamed('neighbours') });
   const origin = here.httpUrl;
   await knowsPage(there, origin);
   const { value: songs } = await until(
@@ -110,9 +111,9 @@ t.test('a page reads another machine of its network in ranges, and no other site
 });
 
 t.test('machines are listed with the addresses that browsers open, the one that was asked first', async (t) => {
-  const here = await startPeerOf(t, await home(t), { http, name: 'kitchen' });
-  const there = await startPeerOf(t, await home(t), { http, name: 'attic' });
-  const closed = await startPeerOf(t, await home(t), { name: 'for itself' });
+  const here = await settledPeer(t, await home(t), { http, name: 'kitchen' });
+  const there = await settledPeer(t, await home(t), { http, name: 'attic' });
+  const closed = await settledPeer(t, await home(t), { name: 'for itself' });
   const list = async (peer: Peer): Promise<any> => json(await send(peer, '/api/machines'));
   const kitchen = { id: here.core.id, name: 'kitchen', url: here.httpUrl };
   const attic = { id: there.core.id, name: 'attic', url: there.httpUrl };
@@ -142,19 +143,13 @@ t.test('machines are listed with the addresses that browsers open, the one that 
 t.test('two networks of one name that are not made one read nothing of each other', async (t) => {
   const homes = [await home(t), await home(t)] as const;
   const withSomething = async (one: Home, name: string): Promise<Peer> => {
-    const peer = await startPeerOf(t, one, { http });
-    await until(
-      'its network has an id',
-      SOON_MS,
-      () => peer.core.network.show(),
-      ({ id }) => id !== '',
-    );
+    const peer = await settledPeer(t, one, { http });
     await send(peer, '/api/playlists', { body: { profile: 'Anna', name } });
     return peer;
   };
   await (await withSomething(homes[0], 'Ours')).stop();
   const theirs = await withSomething(homes[1], 'Theirs');
-  const ours = await startPeerOf(t, homes[0], { http });
+  const ours = await settledPeer(t, homes[0], { http });
   await until(
     'they have met',
     SOON_MS,

@@ -3,10 +3,11 @@ import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { joined } from '../../fixtures/private-house.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { peer, songs, secret, as, apps } = await houseWithEveryRole(t);
@@ -109,7 +110,7 @@ t.test('an edit that comes with `public=true` leaves a playlist private', async 
 });
 
 t.test('on an open network nothing is reported as private', async (t) => {
-  const open = await startPeerOf(t, await home(t));
+  const open = await settledPeer(t, await home(t));
   const app = await MusicApp.of(open);
   const anyone = new Caller(open);
   const { playlist } = await app.ask('createPlaylist', { name: 'Gym', public: false });

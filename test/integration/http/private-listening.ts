@@ -7,8 +7,6 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { SONGS_MIN } from '../../../peer/recommendations/mixes.ts';
 import type { Values } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, type Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
 
 const DAY_MS = 86_400_000;
 const KITCHEN = contentId<DeviceId>('speaker in the kitchen');
@@ -23,13 +21,6 @@ const { albumId, artists } = await get(as.machine, 'GET /api/songs/:id', { param
 // The party has no real device, so it would pause by itself after half a minute, in the middle of a comparison.
 const [party] = await get(as.machine, 'GET /api/queues');
 await get(as.machine, 'POST /api/queues/:person/:id', { params: party, body: { playing: false } });
-// A new network gets its id a moment after the start, which would also count as a change.
-await until(
-  'the network has an id',
-  SOON_MS,
-  () => peer.core.network.show(),
-  ({ id }) => id !== '',
-);
 
 async function get(caller: Caller, route: RouteName, input?: AnyInput): Promise<any> {
   const { status, text, json } = await caller.ask(route, input);

@@ -3,12 +3,13 @@ import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { toSubsonicSongId } from '../../../peer/http/subsonic/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { browserOf, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const rename = (caller: Caller, from: string, to: string) =>
@@ -53,7 +54,7 @@ t.test('a renamed account keeps its data, its logins and its privacy', async (t)
 
 t.test('commands and music apps follow a renamed profile, across a restart', async (t) => {
   const where = await home(t);
-  const first = await startPeerOf(t, where);
+  const first = await settledPeer(t, where);
   const command = (...args: string[]) => quickly(...args, '--data', where.data);
   await command('profile', 'Ana');
   await command('playlist', 'create', 'Car');
@@ -61,7 +62,7 @@ t.test('commands and music apps follow a renamed profile, across a restart', asy
   t.match((await command('profile', '--rename', 'Ana', 'Anna')).stdout, /^Renamed Ana to Anna/);
   await first.stop();
 
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   t.match((await command('events')).stdout, /Anna created [^]*renamed ana to Anna/);
   t.match((await command('profile')).stdout, /act as Anna\n/);
   for (const name of ['Ana', 'Anna']) {
@@ -96,10 +97,10 @@ t.test(
         () => one.core.status(),
         ({ members }) => members.some((member) => member.inSync && version.test(member.version ?? '')),
       );
-    let peer = await startPeerOf(t, hall);
+    let peer = await settledPeer(t, hall);
     const restart = async () => {
       await peer.stop();
-      peer = await startPeerOf(t, hall);
+      peer = await settledPeer(t, hall);
     };
     await new Caller(peer).ask('POST /api/playlists', { body: { profile: 'Ana', name: 'Car' } });
     await meets(peer, /^0\.3$/);
@@ -108,7 +109,7 @@ t.test(
     await restart();
     t.match((await rename(new Caller(peer), 'Ana', 'Anna')).text, /update and start attic/);
 
-    const updated = await startPeerOf(t, attic);
+    const updated = await settledPeer(t, attic);
     await meets(peer, /^0$/);
     await updated.stop();
     await restart();

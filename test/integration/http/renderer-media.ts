@@ -10,8 +10,7 @@ import { privateHouse } from '../../fixtures/private-house.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { type Answer, failed, serve } from '../../fixtures/houses/http-server.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const sharp = await import('sharp' as string).then(
   (module) => module.default,
@@ -20,16 +19,11 @@ const sharp = await import('sharp' as string).then(
 const TYPES = ['audio/mp3', 'audio/x-flac', 'audio/x-wav'];
 
 /** A private network with these files, whose songs are then addressed by title. */
-async function library(t: Test, songCount: number, write: (folder: string) => Promise<unknown>) {
+async function library(t: Test, write: (folder: string) => Promise<unknown>) {
   const folders = await home(t);
   await write(folders.music);
   const peer = await privateHouse(t, {}, folders);
-  const { value: songs } = await until(
-    'the songs are listed',
-    SOON_MS,
-    () => songsOf(peer),
-    (all) => all.length === songCount,
-  );
+  const songs = await songsOf(peer);
   const server = await serve(t, peer.core);
   const create = (title: string, body = {}): Promise<Answer> => {
     const song = songs.find((one) => one.title === title)?.id;
@@ -51,7 +45,7 @@ await t.test('without ffmpeg', async (t) => {
   const picture = { create: { width: 900, height: 900, channels: 4, background: 'teal' } };
   const cover: Buffer | undefined = await sharp?.(picture).png().toBuffer();
   const file = flac({ seconds: 2, audible: true, tags: { title: 'Flac', album: 'Covered', cover } });
-  const { ask, create, play, advance } = await library(t, 4, async (folder) => {
+  const { ask, create, play, advance } = await library(t, async (folder) => {
     await writeFile(join(folder, 'a.flac'), file);
     await writeFile(join(folder, 'b.mp3'), await mp3({ tags: { title: 'Mp3', album: 'Plain' } }));
     await writeFile(join(folder, 'image.flac'), flac({ seconds: 3, frequency: 330, audible: true }));
@@ -129,7 +123,7 @@ await t.test('without ffmpeg', async (t) => {
 });
 
 await t.test('with ffmpeg', withFfmpeg, async (t) => {
-  const { ask, create, play, folder } = await library(t, 2, async (folder) => {
+  const { ask, create, play, folder } = await library(t, async (folder) => {
     await writeNoise(join(folder, 'alac.m4a'), {
       samples: 88_200,
       options: ['-c:a', 'alac', '-sample_fmt', 's16p', '-metadata', 'title=Alac'],

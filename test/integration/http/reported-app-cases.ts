@@ -9,7 +9,8 @@ import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { flacFile } from '../../fixtures/music/tagged-files.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const one = await home(t);
 const two = await home(t);
@@ -30,8 +31,8 @@ const STROLL = { TITLE: 'Stroll', ARTIST: 'Pace', ALBUM: 'Slow', BPM: '70', MOOD
 await writeFile(join(one.music, 'a.flac'), flacFile(SPRINT, 300));
 await writeFile(join(two.music, 'private-name.flac'), flacFile(STROLL, 400));
 
-const first = await startPeerOf(t, one);
-const second = await startPeerOf(t, two);
+const first = await settledPeer(t, one);
+const second = await settledPeer(t, two);
 const listeners = [new Listener(first.httpUrl, one), new Listener(second.httpUrl, two)] as const;
 for (const each of listeners) await eventually(async () => (await each.get('search?q=')).songs.length, 11);
 const apps = [await MusicApp.of(first), await MusicApp.of(second)] as const;

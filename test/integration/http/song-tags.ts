@@ -5,7 +5,8 @@ import t from 'tap';
 import { artistIdOf } from '../../../storage/library/names.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { flacFile } from '../../fixtures/music/tagged-files.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const RECORDING = '01234567-89ab-cdef-0123-456789abcdef';
 const TAGGED = {
@@ -60,7 +61,7 @@ t.test('a song shows the tags that its file has, and no empty fields for the oth
   const { music, data } = await home(t);
   await writeFile(join(music, 'tagged.flac'), flacFile(TAGGED, 300));
   await writeFile(join(music, 'plain.flac'), flacFile({ TITLE: 'Plain' }, 400));
-  const peer = await startPeerOf(t, { music, data });
+  const peer = await settledPeer(t, { music, data });
   const app = await MusicApp.of(peer);
   const inApp = await app.songs(2);
   const inApi = await songsOf(peer);

@@ -9,7 +9,8 @@ import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const TITLES = ['a', 'b', 'c', 'd'];
@@ -31,7 +32,7 @@ async function fillWithMusic(music: string): Promise<void> {
 async function startWithMusic(t: Test): Promise<Peer> {
   const folders = await home(t);
   await fillWithMusic(folders.music);
-  return startPeerOf(t, folders);
+  return settledPeer(t, folders);
 }
 
 const titles = (songs: readonly { readonly title: string }[]): string => songs.map(({ title }) => title).join('');
@@ -109,7 +110,7 @@ t.test('apps keep a cover, and no placeholder for one that cannot be had now', a
 t.test('a song whose file is away for a while comes back to its playlist, though an app sorted the rest', async (t) => {
   const { music, data } = await home(t);
   await fillWithMusic(music);
-  const { app, ids } = await appOf(await startPeerOf(t, { music, data }));
+  const { app, ids } = await appOf(await settledPeer(t, { music, data }));
   const { id } = (await app.ask('createPlaylist', { name: 'Road trip', songId: ids('abcd') })).playlist;
   const shown = async (): Promise<string> => titles((await app.ask('getPlaylist', { id })).playlist.entry);
   await rename(join(music, 'b.mp3'), join(data, 'b.mp3'));
@@ -198,7 +199,7 @@ t.test('a play reported twice counts once, and a queue of 1,000 songs keeps the 
 
 t.test('two machines that sort one list at once agree on it, and no song is doubled', async (t) => {
   const one = await appOf(await startWithMusic(t));
-  const two = await appOf(await startPeerOf(t, await home(t)));
+  const two = await appOf(await settledPeer(t, await home(t)));
   const { id } = (await one.app.ask('createPlaylist', { name: 'Road trip', songId: one.ids('abcd') })).playlist;
   const songsAt = async ({ app }: typeof one): Promise<string> =>
     titles((await app.ask('getPlaylist', { id })).playlist?.entry ?? []);
@@ -228,7 +229,7 @@ t.test('songs on no album are on one called "Other songs", which each of their a
   ];
   for (const [i, some] of files.entries())
     await writeFile(join(music, `${some.title}.mp3`), await mp3({ frequency: 300 + 50 * i, tags: some }));
-  const { app, first } = await appOf(await startPeerOf(t, { music, data }));
+  const { app, first } = await appOf(await settledPeer(t, { music, data }));
   const listed = async (page: Values): Promise<any[]> =>
     (await app.ask('getAlbumList2', { type: 'alphabeticalByName', ...page })).albumList2.album;
   const albums = await listed({ size: 500 });
@@ -275,7 +276,7 @@ t.test('a guest, who has no album, shows those of others with its songs', async 
       join(music, `${title}.mp3`),
       await mp3({ frequency: 300 + 50 * i, tags: { title, artist, ...sampler } }),
     );
-  const app = await MusicApp.of(await startPeerOf(t, { music, data }));
+  const app = await MusicApp.of(await settledPeer(t, { music, data }));
   const [{ artistId: id, albumId }] = await app.songs(2);
   t.match((await app.ask('getArtist', { id })).artist, {
     albumCount: 1,

@@ -11,7 +11,8 @@ import { Parameters } from '../../../peer/http/subsonic/parameters.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { seed } from '../../fixtures/effort.ts';
 
 /** Bad values that each parameter gets in one run, of all that there are. */
@@ -90,7 +91,7 @@ async function callsOf(
 t.test('bad input is refused in the words of the protocol, whatever it is', async (t) => {
   const { music, data } = await home(t);
   await writeFile(join(music, 'song.mp3'), await mp3({ tags: tags('Song') }));
-  const peer = await startPeerOf(t, { music, data });
+  const peer = await settledPeer(t, { music, data });
   const app = await MusicApp.of(peer);
   const [song] = await app.songs(1);
   const { playlist } = await app.ask('createPlaylist', { name: 'Kept', songId: song.id });

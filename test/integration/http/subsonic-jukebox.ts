@@ -5,9 +5,10 @@ import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const SONGS = ['a', 'b', 'c', 'd'];
 const KITCHEN = contentId<DeviceId>('kitchen');
@@ -16,7 +17,7 @@ t.test('an app controls the music of a loudspeaker', async (t) => {
   const folders = await home(t);
   for (const [i, name] of SONGS.entries())
     await writeFile(join(folders.music, `${name}.wav`), wav({ frequency: 300 + i, seconds: 30 }));
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const app = await MusicApp.of(peer);
   const songs = await app.songs(SONGS.length);
   const ids = (letters: string): string[] =>

@@ -12,7 +12,8 @@ import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { flacFile } from '../../fixtures/music/tagged-files.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const MBID = '01234567-89ab-cdef-0123-456789abcdef';
@@ -47,7 +48,7 @@ async function unzip(response: Response): Promise<[name: string, bytes: Buffer][
 t.test('on an open network', async (t) => {
   const folders = await home(t);
   for (const [i, bytes] of FILES.entries()) await writeFile(join(folders.music, `${i}.flac`), bytes);
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const app = await MusicApp.of(peer);
   const songs = await app.songs(FILES.length);
   const [dawn, long, tide] = ['Dawn', 'é', 'Tide'].map((word) => songs.find(({ title }) => title.includes(word)));
@@ -155,7 +156,7 @@ t.test('on an open network', async (t) => {
 t.test('a failed disk is given as the reason, before and after it is known to be missing', async (t) => {
   const folders = await home(t);
   await writeFile(join(folders.music, '0.flac'), FILES[0]!);
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const app = await MusicApp.of(peer);
   const [{ id, albumId }] = await app.songs(1);
   t.teardown(failWith('EIO', folders.music).resume);
@@ -194,7 +195,7 @@ t.test('the archive of an album whose track numbers repeat is numbered in playin
     flac({ frequency: 300 + i, tags: { title: `Part ${i + 1}`, artist: 'Ona', album: 'Saga', track } }),
   );
   for (const [i, bytes] of parts.entries()) await writeFile(join(folders.music, `Saga_${i + 1}.flac`), bytes);
-  const app = await MusicApp.of(await startPeerOf(t, folders));
+  const app = await MusicApp.of(await settledPeer(t, folders));
   const [{ albumId }] = await app.songs(parts.length);
 
   t.strictSame(

@@ -10,7 +10,8 @@ import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const OK = { status: 'ok' };
 /** An id that an app has kept from another server. */
@@ -30,7 +31,7 @@ for (const [i, [title, tags]] of Object.entries(TAGS).entries()) {
   const bytes = flac({ seconds: 0.3, frequency: 300 + 50 * i, tags: { title, ...tags } });
   await writeFile(join(folders.music, `${title}.flac`), bytes);
 }
-const peer = await startPeerOf(t, folders);
+const peer = await settledPeer(t, folders);
 const app = await MusicApp.of(peer);
 const songs = await app.songs(4);
 const [plain, covered, gone, nameless] = Object.keys(TAGS).map((name) => songs.find(({ title }) => title === name));

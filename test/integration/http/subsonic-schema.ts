@@ -16,7 +16,8 @@ import {
   specifiedCalls,
   type Values,
 } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 
 // --- what an answer has to be
 
@@ -215,7 +216,7 @@ const EMPTY = {
 };
 
 t.test('an empty library answers every call as specified', { skip: noSpecification }, async (t) => {
-  const app = await MusicApp.of(await startPeerOf(t, await home(t)));
+  const app = await MusicApp.of(await settledPeer(t, await home(t)));
   await app.songs(0);
   for (const [call, content] of Object.entries(EMPTY)) t.match(await app.ask(call, { type: 'newest' }), content, call);
   const refused = await walk(t, app, { id: ['0'] });
@@ -249,7 +250,7 @@ t.test('a library with everything answers every call as specified', { skip: noSp
     'no tags.wav': wav({ frequency: 700 }),
   };
   await Promise.all(Object.entries(files).map(([name, bytes]) => writeFile(join(music, name), bytes)));
-  const peer = await startPeerOf(t, { music, data });
+  const peer = await settledPeer(t, { music, data });
   peer.core.house.devices.open({ id: randomId<DeviceId>(), type: 'speaker', person: '', isHere: true });
   const app = await MusicApp.of(peer);
   const found = await app.songs(Object.keys(files).length);

@@ -2,8 +2,9 @@
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Timers may ring a little early. */
@@ -181,7 +182,7 @@ t.test('whoever is removed hears no more, on any machine, and a guest until the 
 });
 
 t.test('an open network has no accounts', async (t) => {
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   t.same((await asMachine(peer, '/api/users')).json, []);
   const { status, json } = await asMachine(peer, '/api/users/add', { name: 'Anna', password: PASSWORD });
   t.equal(status, 400);

@@ -8,16 +8,17 @@ import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/reco
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { VisibleChanges } from '../../../peer/user-data/visible-changes.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, asMachine, browserOf, privateHouse } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const anna = profileNamed('Anna');
 const folders = await home(t);
-const peer = await startPeerOf(t, folders);
+const peer = await settledPeer(t, folders);
 const { core } = peer;
 const { imports } = peer.features.imports;
 
@@ -80,7 +81,7 @@ t.test('an import adds no songs to a playlist that was shared', async (t) => {
 });
 
 t.test('a private playlist is stored as private without accounts too, even after it was deleted', async (t) => {
-  const attic = await startPeerOf(t, await home(t));
+  const attic = await settledPeer(t, await home(t));
   await runImport(attic, 'Anna', mix(['Pier'], true));
   await attic.core.people(({ playlists }) => playlists.delete(playlists.all()[0]!.id));
   await runImport(attic, 'Anna', mix(['Pier']));

@@ -7,7 +7,8 @@ import type { FormatRecord, ImportRecord } from '../../../peer/features/imports/
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const MINUTE = 60_000;
@@ -21,7 +22,7 @@ t.test('imports', async (t) => {
       join(where.music, `${i}.wav`),
       wav({ frequency: 300 + 50 * i, tags: { ...song(title), album: 'Shore' } }),
     );
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const { core } = peer;
   const { imports } = peer.features.imports;
   const { value: all } = await until(

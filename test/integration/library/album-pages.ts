@@ -3,7 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
-import { home, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a house shows its albums, in order, under ids that outlive a corrected tag', async (t) => {
@@ -19,7 +20,7 @@ t.test('a house shows its albums, in order, under ids that outlive a corrected t
     file('1.mp3'),
     await mp3({ seconds: 1, frequency: 330, tags: { ...tags('First'), ...album, track: 1 } }),
   );
-  const peer = await startPeerOf(t, { music, data });
+  const peer = await settledPeer(t, { music, data });
   const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}${path}`)).json();
   const {
     value: {

@@ -6,11 +6,12 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { tasteOf } from '../../../peer/recommendations/mixes.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { flac, m4a } from '../../fixtures/audio.ts';
 import { audiobookPeer, CHAPTERS, SONGS } from '../../fixtures/houses/audiobook.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const ANNA = profileNamed('Anna');
 const { peer, idOf } = await audiobookPeer(t);
@@ -56,7 +57,7 @@ t.test('a genre, an .m4b name or the MP4 media kind makes an audiobook', async (
     'name.M4B': m4a({ frequency: 302 }),
   };
   for (const [name, bytes] of Object.entries(files)) await writeFile(join(where.music, name), bytes);
-  const alone = await startPeerOf(t, where);
+  const alone = await settledPeer(t, where);
   const songs = await (await MusicApp.of(alone)).songs(4);
   t.same(songs.map(({ title, type }) => `${title} ${type}`).sort(), [
     'genre audiobook',

@@ -7,13 +7,14 @@ import { systemClock } from '../../../lib/time.ts';
 import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { flac } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const part = (track: number): Buffer =>
   flac({
@@ -67,7 +68,7 @@ t.test('a library of release 0.8 gains its books, and keeps its marks', { skip: 
   await old.api.act('corrections', { songs: [second.id], genre: 'Folk' });
   await old.kill();
 
-  const api = new Listener((await startPeerOf(t, old)).httpUrl, old);
+  const api = new Listener((await settledPeer(t, old)).httpUrl, old);
   await eventually(() => genresIn(api), ['Saga,Audiobook', 'Folk']);
   t.match(await songsIn(api), [{ id: first.id, albumId: first.albumId }, { id: second.id }]);
   t.strictSame((await api.get('stars/ids?profile=Anna')).songs, [first.id]);
@@ -81,7 +82,7 @@ t.test('a move into or out of a folder of books keeps ids, likes, bookmarks and 
   const where = await home(t);
   await mkdir(join(where.music, 'Shelf'));
   for (const track of [1, 2]) await writeFile(join(where.music, 'Shelf', `${track}.flac`), part(track));
-  const peer = await startPeerOf(t, where);
+  const peer = await settledPeer(t, where);
   const songs = async () => (await songsOf(peer)).toSorted((a, b) => a.track - b.track);
   const genres = async (): Promise<string[]> => (await songs()).map(({ genre }) => genre.join());
   await eventually(genres, ['Saga', 'Saga']);

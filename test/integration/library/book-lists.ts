@@ -5,7 +5,8 @@ import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { webModules } from '../../fixtures/parts/web-module.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const where = await home(t);
 await fill(where.music, {
@@ -15,8 +16,7 @@ await fill(where.music, {
   ...(await podcast()),
   'loose.mp3': await mp3({ tags: { title: 'Lecture', artist: 'Radio Nine', genre: 'Audiobook' } }),
 });
-const anna = new Listener((await startPeerOf(t, where)).httpUrl, where);
-await eventually(async () => (await anna.get('songs')).total, 9);
+const anna = new Listener((await settledPeer(t, where)).httpUrl, where);
 const tide = await anna.album('Tide', 3, 'mp3');
 const memoir = await anna.album('Memoir', 1, 'mp3');
 const episodes = await anna.album('Kitchen Science', 3, 'mp3');
@@ -25,17 +25,13 @@ const namesIn = ({ albums, artists }: any): string[] => (albums ?? artists).map(
 const listed = async (path: string): Promise<string[]> => namesIn(await anna.get(path));
 
 t.test('lists have both books and music, unless they are asked for one of them', async (t) => {
-  t.same(await listed('albums?order=name'), ['Kitchen Science', 'Live', 'Memoir', 'Tide']);
+  t.same(await listed('albums?order=name'), ['Kitchen Science', 'Lecture', 'Live', 'Memoir', 'Tide']);
   t.same(await listed('artists'), ['Ida Wren', 'Kit', 'Radio Nine']);
   t.same(await listed('albums?books=without'), ['Live']);
-  t.match(await anna.get('albums?books=only&order=name&offset=2'), { total: 3, albums: [{ name: 'Tide' }] });
-  t.same((await listed('albums?books=only&order=random')).sort(), ['Kitchen Science', 'Memoir', 'Tide']);
+  t.match(await anna.get('albums?books=only&order=name&offset=3'), { total: 4, albums: [{ name: 'Tide' }] });
+  t.same((await listed('albums?books=only&order=random')).sort(), ['Kitchen Science', 'Lecture', 'Memoir', 'Tide']);
   t.same(await listed('albums?books=only&q=kit&order=name'), ['Kitchen Science', 'Memoir']);
-  t.same(
-    await listed('artists?books=without'),
-    ['Kit', 'Radio Nine'],
-    'music or a recording on no album keeps an artist',
-  );
+  t.same(await listed('artists?books=without'), ['Kit'], 'an author who also has music is an artist');
   await t.rejects(anna.get('albums?books=some'), /books/);
 });
 
@@ -72,11 +68,12 @@ t.test("a person's unfinished books come first, with the time left", async (t) =
   t.strictSame(await books('Anna'), [
     ['Tide', tide[1]!.durationMs - 20_000 + tide[2]!.durationMs],
     ['Kitchen Science', episodes[0]!.durationMs + episodes[2]!.durationMs],
+    ['Lecture', undefined],
     ['Memoir', 0],
   ]);
   t.strictSame(
     await books('Ben'),
-    ['Kitchen Science', 'Memoir', 'Tide'].map((name) => [name, undefined]),
+    ['Kitchen Science', 'Lecture', 'Memoir', 'Tide'].map((name) => [name, undefined]),
   );
   t.same(await listed('albums?books=only&q=memoir&progressOf=Anna'), ['Memoir'], 'filters apply to begun books too');
 });
@@ -85,6 +82,6 @@ t.test('an author joins the artists with their first music', async (t) => {
   const songs = await partsOf({ album: 'Shanties', artist: 'Ida Wren', genre: 'Folk', seconds: [2], frequency: 300 });
   await fill(where.music, songs);
 
-  t.same(...(await eventually(() => listed('artists?books=without'), ['Ida Wren', 'Kit', 'Radio Nine'])));
+  t.same(...(await eventually(() => listed('artists?books=without'), ['Ida Wren', 'Kit'])));
   t.same(await listed('albums?books=without'), ['Shanties', 'Live']);
 });

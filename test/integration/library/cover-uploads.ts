@@ -6,8 +6,9 @@ import t from 'tap';
 import { PictureDecoder } from '../../../peer/library/picture-decoder.ts';
 import { jpegSamplesPerPixel } from '../../../lib/pictures/picture-structure.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 type Maker = (input: object) => { toFormat(format: string, options: object): { toBuffer(): Promise<Buffer> } };
@@ -57,7 +58,7 @@ t.test('the chroma subsampling of a JPEG is read from its frame header', withSha
 t.test('the API takes large scans, and refuses what is too large or not a picture', withSharp, async (t) => {
   const folders = await home(t);
   await writeFile(join(folders.music, 'a.wav'), wav({ tags: tags('Slack Water') }));
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const { value: songs } = await until(
     'the song is scanned',
     SOON_MS,

@@ -8,7 +8,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { type Ended, quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const SONGS = [
   { title: 'Sugarcane', artist: 'Marisol Quay', album: 'Salt Roads', track: 1 },
@@ -36,7 +37,7 @@ t.test('search forgives a space or a typo', async (t) => {
   const here = await home(t);
   for (const [i, tags] of SONGS.entries())
     await writeFile(join(here.music, `${tags.title}.flac`), flac({ frequency: 300 + i * 10, tags }));
-  const app = await MusicApp.of(await startPeerOf(t, here));
+  const app = await MusicApp.of(await settledPeer(t, here));
   await app.songs(SONGS.length);
   const client = await Client.any(here.data);
   const command = (...args: readonly string[]): Promise<Ended> => quickly(...args, '--data', here.data);

@@ -6,7 +6,8 @@ import t from 'tap';
 import { flac, wav } from '../../fixtures/audio.ts';
 import { dsf, matroska } from '../../fixtures/music/dsf-matroska.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 
 const bodyOf = async (response: Response): Promise<Buffer> => Buffer.from(await response.arrayBuffer());
 
@@ -20,8 +21,8 @@ t.test('DSF, MKA and WebM songs arrive intact, with their content type and cover
   ] as const;
   const owner = await home(t);
   for (const [suffix, , bytes] of files) await writeFile(join(owner.music, `song.${suffix}`), bytes);
-  await startPeerOf(t, owner, { name: 'a' });
-  const app = await MusicApp.of(await startPeerOf(t, await home(t), { name: 'b' }));
+  await settledPeer(t, owner, { name: 'a' });
+  const app = await MusicApp.of(await settledPeer(t, await home(t), { name: 'b' }));
   const songs = await app.songs(files.length);
   for (const [index, [suffix, contentType, bytes]] of files.entries()) {
     const song = songs.find(({ title }) => title === suffix);
@@ -40,7 +41,7 @@ t.test('they are transcoded into the format that an app asks for', { skip: noFfm
   await writeFile(join(owner.music, 'one.dsf'), dsf());
   for (const [name, codec] of Object.entries({ 'two.mka': 'flac', 'three.webm': 'libopus' }))
     execFileSync('ffmpeg', ['-v', 'error', '-i', '-', '-c:a', codec, join(owner.music, name)], { input: wav() });
-  const app = await MusicApp.of(await startPeerOf(t, owner));
+  const app = await MusicApp.of(await settledPeer(t, owner));
   for (const { id, suffix } of await app.songs(3)) {
     for (const [format, demuxer] of Object.entries({ mp3: 'mp3', opus: 'ogg' })) {
       const input = await bodyOf(await app.send('stream', { id, format }));
@@ -56,8 +57,8 @@ t.test('word timing is in the lyrics API, and goes to the music apps that ask fo
   await writeFile(join(owner.music, 'a.flac'), flac({ tags: tags('Words') }));
   const lrc = ['[00:00.10]plain', '[00:01.00]<00:01.00>über <00:01.40>all<00:02.20>', '[00:03.00]la <00:03.50>lo'];
   await writeFile(join(owner.music, 'a.lrc'), lrc.join('\n'));
-  await startPeerOf(t, owner, { name: 'a' });
-  const peer = await startPeerOf(t, await home(t), { name: 'b' });
+  await settledPeer(t, owner, { name: 'a' });
+  const peer = await settledPeer(t, await home(t), { name: 'b' });
   const app = await MusicApp.of(peer);
   const [{ id }] = await app.songs(1);
   const { songs } = await peer.core.songs.search('Words', { limit: 1, offset: 0 });

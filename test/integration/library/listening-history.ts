@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const SALT = { album: 'Salt Hours', albumArtist: 'Marta Quill', genre: 'Ambient', year: 2020 };
 const TAGS = [
@@ -24,13 +24,7 @@ const TAGS = [
 const where = await home(t);
 for (const [i, tags] of TAGS.entries())
   await writeFile(join(where.music, `${i}.mp3`), Buffer.concat([id3v2(tags), await mp3({ frequency: 300 + 100 * i })]));
-const peer = await startPeerOf(t, where);
-await until(
-  'the songs are scanned',
-  SOON_MS,
-  () => songsOf(peer),
-  ({ length }) => length === TAGS.length,
-);
+const peer = await settledPeer(t, where);
 
 const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
 const namesOf = (things: readonly { readonly name: string }[]): string[] => things.map(({ name }) => name);

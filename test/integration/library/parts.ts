@@ -19,7 +19,6 @@ t.test('every part is listed in order, on another computer, in every list and in
   const books = { ...equalParts(), ...unorderedParts() };
   const desk = await withMusic(t, 'desk', await filesOf(...Object.values(books)));
   const laptop = await computer(t, 'laptop');
-  await settled(desk, laptop);
 
   const { api } = laptop;
   const app = await MusicApp.of(laptop.peer);

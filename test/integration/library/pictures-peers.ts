@@ -10,13 +10,14 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { home, type Home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, type Home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
 
 const start = (t: Test, home: Home, name: string, options: Partial<PeerOptions> = {}): Promise<Peer> =>
-  startPeerOf(t, home, { name, cacheBytes: 100e6, ...options });
+  settledPeer(t, home, { name, cacheBytes: 100e6, ...options });
 const jpeg = (bytes: number): Buffer => Buffer.concat([Buffer.from([0xff, 0xd8, 0xff, 0xe0]), randomBytes(bytes)]);
 const never = new AbortController().signal;
 

@@ -6,11 +6,12 @@ import { song } from '../../fixtures/collections/files.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const where = await home(t);
-const peer = await startPeerOf(t, where, { roles: [] });
+const peer = await settledPeer(t, where, { roles: [] });
 const app = await MusicApp.of(peer);
 const api = new Listener(peer.httpUrl, where);
 const library = async () => (await peer.core.session()).catalog.library();

@@ -8,7 +8,8 @@ import * as collections from '../../fixtures/collections/collections.ts';
 import type { File } from '../../fixtures/collections/files.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -47,7 +48,7 @@ function check(
       await mkdir(dirname(path), { recursive: true });
       await writeFile(path, await bytes);
     }
-    const peers = [await startPeerOf(t, one, { name: 'one' }), await startPeerOf(t, two, { name: 'two' })];
+    const peers = [await settledPeer(t, one, { name: 'one' }), await settledPeer(t, two, { name: 'two' })];
     await until(
       'both have scanned and are in sync',
       SOON_MS,

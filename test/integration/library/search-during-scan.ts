@@ -5,11 +5,12 @@ import { fill, song } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, programOfCommit, releasedMissing, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
-import { GROUP, type Home, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 /** A computer that is in the middle of its first scan. */
 async function scanning(t: Test, folders?: Home) {
@@ -19,7 +20,7 @@ async function scanning(t: Test, folders?: Home) {
   const background = holdScan();
   const logged: unknown[] = [];
   const log = (...entry: unknown[]) => void logged.push(entry);
-  const peer = await startPeerOf(t, own, { name: 'attic', background, log });
+  const peer = await busyPeer(t, own, { name: 'attic', background, log });
   const api = new Listener(peer.httpUrl, own);
   await eventually(async () => (await api.get('status')).catalog.scan?.done > 0, true);
   return { ...own, peer, api, logged, release: background.release };

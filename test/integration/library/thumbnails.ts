@@ -8,8 +8,9 @@ import { PictureDecoder } from '../../../peer/library/picture-decoder.ts';
 import { pictureTypeOf } from '../../../lib/pictures/picture-type.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 type Raw = { readonly width: number; readonly height: number; readonly channels: 3 | 4 };
@@ -77,8 +78,8 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
   await writeFile(join(one.music, 'Album', 'cover.jpg'), beside);
   await writeFile(join(one.music, 'Album', 'a.flac'), flac({ seconds: 1, tags: tags('Beside') }));
   await writeFile(join(one.music, 'b.flac'), flac({ seconds: 2, tags: { ...tags('Inside'), cover: inside } }));
-  const holder = await startPeerOf(t, one, { name: 'holder' });
-  let laptop = await startPeerOf(t, two, { name: 'laptop', cacheBytes: 0 });
+  const holder = await settledPeer(t, one, { name: 'holder' });
+  let laptop = await settledPeer(t, two, { name: 'laptop', cacheBytes: 0 });
   const sharingOf = async (peer: Peer) => (await peer.core.session()).sharing;
   const get = async (cover: Buffer, query = ''): Promise<Buffer> =>
     Buffer.from(await (await fetch(`${laptop.httpUrl}/api/covers/${coverId(cover)}${query}`)).arrayBuffer());
@@ -130,6 +131,6 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
   await holder.stop();
   if (pid !== undefined && process.platform !== 'win32') t.ok(hasEnded(pid), 'the decoder stops with its peer');
   await laptop.stop();
-  laptop = await startPeerOf(t, two, { name: 'laptop', cacheBytes: 0 });
+  laptop = await settledPeer(t, two, { name: 'laptop', cacheBytes: 0 });
   t.ok(small.equals(await get(beside, '?size=96')), 'after a restart, without the holder');
 });

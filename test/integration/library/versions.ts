@@ -7,8 +7,9 @@ import type { File } from '../../fixtures/collections/files.ts';
 import { names, versions } from '../../fixtures/collections/versions.ts';
 import { withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = { versions: 18, names: 14, files: 21 };
@@ -59,7 +60,7 @@ async function twoComputers(t: Test, fill: (folder: string) => Promise<void>, so
   const { music } = await home(t);
   await fill(music);
   const start = async (name: string) =>
-    startPeerOf(t, { ...(await home(t)), music: join(music, name) }, { name, roles: [] });
+    settledPeer(t, { ...(await home(t)), music: join(music, name) }, { name, roles: [] });
   const peers = [await start('one'), await start('two')];
   const apis = peers.map(({ httpUrl }) => apiAt(httpUrl)) as [Api, Api];
   const synced = () =>
@@ -235,7 +236,7 @@ for (const release of [FIRST, SECOND, THIRD] as const)
     }
     await older.stop();
 
-    const peer = await startPeerOf(t, where, { roles: [] });
+    const peer = await settledPeer(t, where, { roles: [] });
     const api = apiAt(peer.httpUrl);
     await isComplete(api, SONGS.versions);
     t.equal((await api(`playlists/${playlist.id}`)).inLibrary, ids.length);

@@ -8,7 +8,8 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
 import { file } from '../../fixtures/parts/library.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ROUNDS = effort({ short: 8, long: 100 });
@@ -36,9 +37,9 @@ t.test('warm answers equal fresh ones, for each person', async (t) => {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
   const background = new BackgroundControl();
   background.hold('copies');
-  const attic = await startPeerOf(t, await home(t), { background });
+  const attic = await settledPeer(t, await home(t), { background });
   const folders = await home(t);
-  let peer = await startPeerOf(t, folders, { background });
+  let peer = await settledPeer(t, folders, { background });
   let isAtticOnline = true;
   const met = async (): Promise<MusicApp> => {
     const { members } = await peer.core.session();
@@ -123,7 +124,7 @@ t.test('warm answers equal fresh ones, for each person', async (t) => {
     }
     await peer.stop();
     await rm(join(folders.data, 'catalog.snapshot'), { force: true });
-    peer = await startPeerOf(t, folders, { background });
+    peer = await settledPeer(t, folders, { background });
     app = await met();
     // The other person asks first this time, which exposes an answer that is kept for the wrong person.
     if (!t.strictSame(warm, await answers(PEOPLE.toReversed()), `round ${round}`)) break;

@@ -7,7 +7,8 @@ import { placeholder } from '../../../peer/library/placeholder.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { release } from '../../fixtures/lookup/releases.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
-import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Includes the real pauses between requests. */
@@ -25,19 +26,19 @@ t.test('a found cover reaches every computer, outlasts a restart and a lost cach
   const one = await home(t);
   const two = await home(t);
   await writeFile(join(one.music, 'one.flac'), flac({ tags: tags(title) }));
-  const finder = await startPeerOf(t, one);
+  const finder = await settledPeer(t, one);
   await finder.core.people(({ lookup }) => lookup.setOn(true));
   const { value: cover } = await until('the cover is found', FOUND_MS, () => coverOn(finder), Boolean);
   const serves = async (peer: Peer, query = ''): Promise<boolean> =>
     (await (await fetch(`${peer.httpUrl}/api/covers/${cover}${query}`)).blob()).type.startsWith('image/');
 
-  let other = await startPeerOf(t, two);
+  let other = await settledPeer(t, two);
   await until('the other computer shows it', FOUND_MS, () => coverOn(other), Boolean);
   t.same([await serves(other, '?size=50'), downloads()], [true, 1], 'it comes from the first computer');
 
   await other.stop();
   for (const { data } of [one, two]) await rm(join(data, 'found-covers'), { recursive: true });
-  other = await startPeerOf(t, two);
+  other = await settledPeer(t, two);
   await other.core.people(({ lookup }) => lookup.setOn(false));
   t.match(await (await fetch(`${other.httpUrl}/api/covers/${cover}`)).text(), /turn lookups on/);
   await other.core.people(({ lookup }) => lookup.setOn(true));

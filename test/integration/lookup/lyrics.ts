@@ -6,7 +6,8 @@ import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const LYRICS = 'GET /api/songs/:id/lyrics';
@@ -92,8 +93,8 @@ t.test('a rejection holds on every computer, and files win even while they are o
   await writeFile(join(first.music, '1.wav'), wav({ seconds: 1, frequency: 300, tags: tags('One') }));
   await writeFile(join(second.music, '2.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Two') }));
   await writeFile(join(second.music, '2.lrc'), '[00:00.10]Our own');
-  const kitchen = await startPeerOf(t, first, { cacheBytes: 0 });
-  const laptop = await startPeerOf(t, second, { cacheBytes: 0 });
+  const kitchen = await settledPeer(t, first, { cacheBytes: 0 });
+  const laptop = await settledPeer(t, second, { cacheBytes: 0 });
   const inKitchen = new Caller(kitchen, kitchen.core.token);
   const onLaptop = new Caller(laptop, laptop.core.token);
   const one = await songNamed(laptop, 'One');

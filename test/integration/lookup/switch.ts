@@ -7,7 +7,8 @@ import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { mbid } from '../../fixtures/lookup/releases.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const clientOf = async ({ core }: Peer) => (await core.session()).lookup;
@@ -19,7 +20,7 @@ t.test('one switch controls the house', async (t) => {
   Object.assign(process.env, services.env);
   const { peer, data, run, attempt } = await commandHouse(t);
   const otherHome = await home(t);
-  const other = await startPeerOf(t, otherHome);
+  const other = await settledPeer(t, otherHome);
   await until('the computers have met', SOON_MS, async () => (await songsOf(other)).length, Boolean);
 
   t.match((await attempt('network', 'set', 'lookup', 'yes')).stderr, /must be on or off/);
@@ -56,7 +57,7 @@ t.test('one switch controls the house', async (t) => {
   await first.stop();
   await soon('the other computer takes over', () => successor.isBackgroundComputer);
   const restarted = await clientOf(
-    await startPeerOf(t, first === other ? otherHome : { data, music: join(data, '../music') }),
+    await settledPeer(t, first === other ? otherHome : { data, music: join(data, '../music') }),
   );
   await soon('the switch survives a restart', () => restarted.isOn);
   await run('network', 'set', 'lookup', 'off');

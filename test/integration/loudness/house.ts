@@ -7,8 +7,9 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { LOUDNESS_PREFIX } from '../../../lib/music/measured-loudness.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';
@@ -53,8 +54,8 @@ t.test('untagged songs and cue tracks get gains on a computer without the files'
     (title, i) => `TRACK 0${i + 1} AUDIO\nTITLE "${title}"\nINDEX 01 00:0${2 * i}:00\n`,
   );
   await writeFile(join(attic.music, 'Image.cue'), `TITLE "Live"\nFILE "Image.flac" WAVE\n${tracks.join('')}`);
-  const holder = await startPeerOf(t, attic, { loudness: AT_ONCE });
-  const other = await startPeerOf(t, hall, { loudness: AT_ONCE });
+  const holder = await settledPeer(t, attic, { loudness: AT_ONCE });
+  const other = await settledPeer(t, hall, { loudness: AT_ONCE });
 
   const songs = await levelled(other, 5);
   const expected = { Loud: -6, Quiet: 12, Tagged: -9, One: -4, Two: 2 };
@@ -89,7 +90,7 @@ t.test('untagged songs and cue tracks get gains on a computer without the files'
 
   const last = await gains();
   await Promise.all([holder.stop(), other.stop()]);
-  t.strictSame(gainsOf(await levelled(await startPeerOf(t, hall), 6)), last, 'after a restart');
+  t.strictSame(gainsOf(await levelled(await settledPeer(t, hall), 6)), last, 'after a restart');
 });
 
 t.test('a busy computer measures only queued songs, and none on battery', { skip }, async (t) => {
@@ -97,13 +98,8 @@ t.test('a busy computer measures only queued songs, and none on battery', { skip
   for (const [i, title] of ['First', 'Second', 'Other'].entries()) writeSong(attic.music, title, toneNeeding(i + 1));
   const now = { isOnBattery: true, load: 1, looks: 0 };
   const isOnBattery = async (): Promise<boolean> => ((now.looks += 1), now.isOnBattery);
-  const peer = await startPeerOf(t, attic, { loudness: { ...AT_ONCE, isOnBattery, load: () => now.load } });
-  const { value: songs } = await until(
-    'all are scanned',
-    SOON_MS,
-    () => songsOf(peer),
-    (all) => all.length === 3,
-  );
+  const peer = await settledPeer(t, attic, { loudness: { ...AT_ONCE, isOnBattery, load: () => now.load } });
+  const songs = await songsOf(peer);
   const response = await fetch(`${peer.httpUrl}/api/queues/anna/${'ab'.repeat(16)}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', authorization: `Bearer ${peer.core.token}` },
@@ -143,7 +139,7 @@ t.test('the songs of a 0.4 computer are measured by another one', { skip: skip |
   writeSong(attic.music, 'Old', toneNeeding(-5));
   const options = ['--data', attic.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const old = await startProgram(t, releasedProgram(FOURTH), [attic.music, ...options]);
-  const peer = await startPeerOf(t, hall, { cacheBytes: 0, loudness: { ...AT_ONCE, graceMs: 0 } });
+  const peer = await settledPeer(t, hall, { cacheBytes: 0, loudness: { ...AT_ONCE, graceMs: 0 } });
   t.strictSame(gainsOf(await levelled(peer, 1)), { Old: -5 });
   const statuses = () => Promise.all([old.http, peer.httpUrl].map((url) => get<StatusJson>(`${url}/api/status`)));
   const { value } = await until(
@@ -156,5 +152,5 @@ t.test('the songs of a 0.4 computer are measured by another one', { skip: skip |
   t.strictSame(value[1]?.playback?.bytes, { own: 0, cache: 0, peers: 0 }, 'measuring does not count as playback');
 
   await peer.stop();
-  t.strictSame(gainsOf(await levelled(await startPeerOf(t, await home(t)), 1)), { Old: -5 }, 'it relays the result');
+  t.strictSame(gainsOf(await levelled(await settledPeer(t, await home(t)), 1)), { Old: -5 }, 'it relays the result');
 });

@@ -9,7 +9,8 @@ import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/houses/audiobo
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { peopleInMemory } from '../../fixtures/parts/people.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const ANNA = profileNamed('Anna');
 const KITCHEN = contentId<DeviceId>('kitchen');
@@ -182,7 +183,7 @@ t.test('only long recordings and chapters resume, and only for their listener', 
 });
 
 t.test("a speaker's position reaches other computers, and only the speaker's peer writes it", async (t) => {
-  const other = await startPeerOf(t, await home(t), { network: peer.networkName });
+  const other = await settledPeer(t, await home(t), { network: peer.networkName });
   await eventually(async () => (await other.core.songs.get(SET))?.title, 'DJ set');
   peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
   const owner = { who: ANNA, device: KITCHEN };

@@ -5,9 +5,10 @@ import t, { type Test } from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PHONE = contentId<DeviceId>('phone');
@@ -24,13 +25,7 @@ const FILES = TITLES.map((title, i) => wav({ seconds: 60, frequency: 300 + 20 * 
 async function houseWithMusic(t: Test): Promise<House> {
   const { music, data } = await home(t);
   for (const [i, file] of FILES.entries()) await writeFile(join(music, `${i}.wav`), file);
-  const peer = await startPeerOf(t, { music, data });
-  await until(
-    'it has them',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === TITLES.length,
-  );
+  const peer = await settledPeer(t, { music, data });
   return { peer, data };
 }
 

@@ -12,8 +12,9 @@ import { m4a } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { EIGHTH_COMMIT, programOfCommit, releasedMissing } from '../../fixtures/released.ts';
-import { home, networkOf, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, networkOf, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const BOOK = { songSeconds: [200], genre: 'Audiobook' };
@@ -99,13 +100,8 @@ t.test('every minute, a speaker stores the position that its output has reached'
   const folders = await home(t);
   await writeFile(join(folders.music, 'book.m4b'), m4a({ seconds: 600, tags: tags('Book') }));
   const clock = new SkippingClock();
-  const peer = await startPeerOf(t, folders, { clock });
-  const { value: songs } = await until(
-    'the book is known',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length > 0,
-  );
+  const peer = await settledPeer(t, folders, { clock });
+  const songs = await songsOf(peer);
 
   let seconds = 0;
   const output: Output<null> = {

@@ -5,16 +5,15 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 
 t.test('the example makes a playlist, and needs the token on a private network', async (t) => {
   const page = await readFile(new URL('../../../../docs/reference/http-api.md', import.meta.url), 'utf8');
   const example = /```js\n(.*?)```/s.exec(page)![1]!;
   const folders = await home(t);
   await writeFile(join(folders.music, 'a.wav'), wav({ tags: tags('Slack Water') }));
-  const peer = await startPeerOf(t, folders);
-  await eventually(async () => (await songsOf(peer)).length, 1);
+  const peer = await settledPeer(t, folders);
   const run = (TOKEN = '') =>
     promisify(execFile)(process.execPath, ['--input-type=module', '-e', example], {
       env: { SERVER: peer.httpUrl, TOKEN },

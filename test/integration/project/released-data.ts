@@ -23,6 +23,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { playlistsOn } from '../../fixtures/music/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import {
   FIFTH,
   FIRST,
@@ -36,7 +37,7 @@ import {
 } from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/internet/scrobble-server.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 // The stored password hashes were computed at full cost (see scripts/before-tests.mjs).
@@ -128,13 +129,7 @@ async function open(
   { music = `${ORIGIN}/music/attic`, ...options }: { readonly music?: string } & Pick<PeerOptions, 'clock'> = {},
 ): Promise<Peer> {
   const data = join(await copyOf(t, release), folder);
-  const peer = await startPeerOf(t, { data, music }, { ...ALONE, ...options });
-  await until(
-    'the music folder was looked at',
-    SOON_MS,
-    () => peer.core.status(),
-    ({ catalog }) => !catalog.scanning,
-  );
+  const peer = await settledPeer(t, { data, music }, { ...ALONE, ...options });
   return peer;
 }
 
@@ -392,7 +387,7 @@ for (const release of [THIRD, FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
     const folders = await home(t);
     for (const name of ['attic', 'hall'])
       await cp(join(FIXTURE, release, 'music', name), folders.music, { recursive: true });
-    const peer = await startPeerOf(t, folders);
+    const peer = await settledPeer(t, folders);
     const api = new Listener(peer.httpUrl, folders);
     const password = 'five blue doors';
     await api.post('network/close', {});
@@ -437,7 +432,7 @@ for (const release of [FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
       await editJson(join(folders.data, 'scrobbling', tokenFile), (key, value) =>
         key === '' ? { ...value, ...address } : value,
       );
-      const peer = await startPeerOf(t, folders, { ...ALONE, clock, folders: [folders.music, inbox] });
+      const peer = await settledPeer(t, folders, { ...ALONE, clock, folders: [folders.music, inbox] });
       const api = new Listener(peer.httpUrl, folders);
 
       await checkJohanna(t, peer, api);
@@ -470,7 +465,7 @@ for (const release of [FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
   t.test(`${release}: every song plays from the disk with the full copy when the music folders are lost`, async (t) => {
     const root = await copyOf(t, release);
     await rm(join(root, 'music'), { recursive: true });
-    const peer = await startPeerOf(
+    const peer = await settledPeer(
       t,
       { data: join(root, 'attic'), music: `${ORIGIN}/music/attic` },
       { ...ALONE, clock: await clockOf(release) },
@@ -490,7 +485,7 @@ t.test(`${FIFTH}: an invitation, a followed playlist, a hidden genre and loudnes
   const root = await copyOf(t, FIFTH);
   const { invitation, trackLoudness } = JSON.parse(await readFile(join(root, 'answers.json'), 'utf8'));
   const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
-  const peer = await startPeerOf(t, folders, { ...ALONE, clock: await clockOf(FIFTH) });
+  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(FIFTH) });
   const api = new Listener(peer.httpUrl, folders);
   await settled(peer);
 
@@ -516,7 +511,7 @@ t.test(`${SIXTH}: the wishlist, plays of missing songs, chapters and lookups are
   const root = await copyOf(t, SIXTH);
   const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
   const shared = [folders.music, join(root, 'music', 'inbox')];
-  const peer = await startPeerOf(t, folders, { ...ALONE, clock: await clockOf(SIXTH), folders: shared });
+  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(SIXTH), folders: shared });
   const api = new Listener(peer.httpUrl, folders);
   await settled(peer);
 
@@ -539,7 +534,7 @@ t.test(`${SEVENTH}: a hidden computer and playlist, a dismissed artist and a fol
   const root = await copyOf(t, SEVENTH);
   const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
   const shared = [folders.music, join(root, 'music', 'inbox')];
-  const peer = await startPeerOf(t, folders, { ...ALONE, clock: await clockOf(SEVENTH), folders: shared });
+  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(SEVENTH), folders: shared });
   const api = new Listener(peer.httpUrl, folders);
   await settled(peer);
 

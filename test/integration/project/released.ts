@@ -14,6 +14,7 @@ import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import {
   RELEASES,
   releasedMissing,
@@ -23,7 +24,7 @@ import {
   type Started,
   startProgram,
 } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = Number(process.env['SONGS'] ?? 80);
@@ -248,7 +249,7 @@ for (const commit of RELEASES)
     await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const old = await startProgram(t, releasedProgram(commit), [attic.music, '--data', attic.data, ...options]);
-    const first = await startPeerOf(t, hall);
+    const first = await settledPeer(t, hall);
     const {
       value: [song],
     } = await until(
@@ -265,7 +266,7 @@ for (const commit of RELEASES)
     await eventually(async () => JSON.stringify(await onOld.get('stars?profile=Anna')).includes(id), true);
     t.ok(await onOld.get('log'), 'its event log still loads');
     await first.stop();
-    const second = await startPeerOf(t, porch);
+    const second = await settledPeer(t, porch);
     t.same(
       ...(await eventually(() => second.core.people(({ bookmarks }) => bookmarks.positionOf(anna.profile, id)), 500)),
     );

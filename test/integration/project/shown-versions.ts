@@ -7,8 +7,9 @@ import { type BootId, randomId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const { version: CURRENT } = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../package.json'), 'utf8'));
 
@@ -18,7 +19,7 @@ const othersOf = (peer: Peer) => async (): Promise<readonly string[]> =>
 t.test('the version follows a computer through upgrades and a downgrade', { skip: releasedMissing() }, async (t) => {
   const attic = await home(t);
   const hall = await home(t);
-  const others = othersOf(await startPeerOf(t, hall, { version: '9.8.7' }));
+  const others = othersOf(await settledPeer(t, hall, { version: '9.8.7' }));
   const options = ['--name', 'attic', '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const runs = async (program: string, version: string, check?: () => Promise<void>): Promise<void> => {
     const started = await startProgram(t, program, [attic.music, '--data', attic.data, ...options]);
@@ -47,8 +48,8 @@ t.test('the version follows a computer through upgrades and a downgrade', { skip
 });
 
 t.test('a computer that has restarted has no version until it connects again', async (t) => {
-  const hall = await startPeerOf(t, await home(t));
-  const attic = await startPeerOf(t, await home(t), { version: '9.8.7' });
+  const hall = await settledPeer(t, await home(t));
+  const attic = await settledPeer(t, await home(t), { version: '9.8.7' });
   await eventually(othersOf(hall), ['alive 9.8.7']);
   await attic.stop();
   await eventually(othersOf(hall), ['left 9.8.7']);

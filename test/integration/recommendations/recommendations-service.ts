@@ -11,7 +11,8 @@ import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 
 const SONGS = 24;
 const ANNA = profileNamed('Anna');
@@ -34,8 +35,8 @@ async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}, kitchen
     await writeFile(join(folders.music, `${i}.wav`), wav({ seconds: i === 0 ? 20 : 1, frequency: 200 + 10 * i, tags }));
   }
   const peers = [
-    await startPeerOf(t, folders, atticOptions),
-    await startPeerOf(t, await home(t), { roles: OTHER_ROLES, ...kitchenOptions }),
+    await settledPeer(t, folders, atticOptions),
+    await settledPeer(t, await home(t), { roles: OTHER_ROLES, ...kitchenOptions }),
   ] as const;
   const attic = await peers[0].core.session();
   const kitchen = await peers[1].core.session();

@@ -9,7 +9,8 @@ import { integerBetween, type Random, seededRandom } from '../../../lib/random.t
 import type { Peer } from '../../../peer/peer.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const ARTISTS = 8;
 const SONGS_EACH = 4;
@@ -36,7 +37,7 @@ async function houseOf(
     return writeFile(join(music, `${i}.wav`), wav({ seconds: 1, frequency: 200 + 10 * i, tags }));
   });
   await Promise.all(files);
-  const peer = await startPeerOf(t, { music, data });
+  const peer = await settledPeer(t, { music, data });
   while ((await songsOf(peer)).length < files.length) await new Promise((resolve) => setTimeout(resolve, 50));
   return { peer, songs: (await songsOf(peer)).map(({ id }) => id as SongId) };
 }

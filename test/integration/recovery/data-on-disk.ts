@@ -29,7 +29,6 @@ async function house(t: Test) {
   const laptop = await computer(t, 'laptop', undefined, parts);
   for (const name of ['Marsh', 'Kites']) await laptop.api.act('playlists', { name });
   const nextDay = async (running = laptop): Promise<void> => {
-    await settled(running);
     await parts.clock.skip(DAY_MS);
     await settled(running);
   };

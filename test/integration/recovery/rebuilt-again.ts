@@ -183,7 +183,6 @@ for (const withData of [true, false])
     const bytes = await readFile(path);
     await deleteFirstPlaylist(laptop);
     await laptop.run('storage', '--full-copy');
-    await settled(laptop);
     await laptop.peer.stop();
     t.strictSame(await readdir(disk), ['spotify-peer backup']);
     const expected = [withData ? 'BC' : 'ABC'];

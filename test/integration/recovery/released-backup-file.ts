@@ -13,14 +13,7 @@ const SONG = { type: 'song', id: 'ab'.repeat(16), artist: 'Nina', title: 'Sinner
 const RECORDS = [SONG, { ...SONG, grewInto: 'cd'.repeat(16) }, { type: 'cover', base64: 'AAAA' }];
 const privateHouse = { accounts: [{ name: 'Anna', rank: 'owner' }] };
 const series = { name: '0123abcd-4567abcd', rank: 2, includes: { other: 3 } };
-const HEADER = {
-  format: 'spotify-peer-backup',
-  version: 1,
-  createdAtMs: 5,
-  personal: true,
-  privateHouse,
-  series,
-};
+const HEADER = { format: 'spotify-peer-backup', version: 1, createdAtMs: 5, personal: true, privateHouse, series };
 const END = { type: 'end', records: 0 };
 
 const variationsOfLine = (line: object): object[] => [

@@ -2,6 +2,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
 import { effort } from '../../fixtures/effort.ts';
@@ -9,7 +10,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
-import { GROUP, home, networkOf, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = 100;
@@ -26,7 +27,7 @@ t.test('every play arrives once, through outages, limits and a kill', { skip: re
     const audio = longSong(`Song ${i} & é`, i);
     await writeFile(join(hall.music, `${i}.wav`), audio);
   }
-  const peer = await startPeerOf(t, hall);
+  const peer = await settledPeer(t, hall);
   const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const start = () => startProgram(t, PROGRAM, [desk.music, '--data', desk.data, ...network]);
   const old = await startProgram(t, releasedProgram(THIRD), [attic.music, '--data', attic.data, ...network]);

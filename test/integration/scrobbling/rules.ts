@@ -7,6 +7,7 @@ import { trackOf } from '../../../peer/features/scrobbling/track.ts';
 import { PROFILE_KEY } from '../../../peer/user-data/base/profile.ts';
 import { linesOf } from '../../fixtures/backups/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, asMachine, privateHouse } from '../../fixtures/private-house.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { runImport } from '../../fixtures/clients/imports.ts';
@@ -14,7 +15,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { TEST_INTERNET as internet } from '../../fixtures/internet/station-server.ts';
-import { home, type Home, networkOf, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, type Home, networkOf, songsOf, tags } from '../../fixtures/whole-peer.ts';
 
 const profile = 'Anna';
 const tokensIn = ({ data }: Home) => readdir(join(data, 'scrobbling'));
@@ -30,7 +31,7 @@ async function setUp(t: Test, service = 'listenbrainz') {
   }
   const seen: unknown[] = [];
   const options = { clock, internet, graceMs: 0, log: (...entry: unknown[]) => void seen.push(entry) };
-  const start = (at = where) => startPeerOf(t, at, options);
+  const start = (at = where) => settledPeer(t, at, options);
   const peer = await start();
   await eventually(async () => (await songsOf(peer)).length, 4);
   const songs = await songsOf(peer);

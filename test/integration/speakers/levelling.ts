@@ -8,7 +8,8 @@ import type { Output } from '../../../peer/speakers/output.ts';
 import { Speaker } from '../../../peer/speakers/speaker.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a measurement changes the gain of the next song, but not of the one that is playing', async (t) => {
@@ -18,13 +19,8 @@ t.test('a measurement changes the gain of the next song, but not of the one that
       join(folders.music, `${i}.wav`),
       wav({ seconds: 200, frequency: 300 + i, tags: tags(`Song ${i}`) }),
     );
-  const peer = await startPeerOf(t, folders);
-  const { value: songs } = await until(
-    'the songs are known',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === 2,
-  );
+  const peer = await settledPeer(t, folders);
+  const songs = await songsOf(peer);
   let loudness: Pick<SongJson, 'albumLoudness' | 'trackLoudness'> = { trackLoudness: null, albumLoudness: null };
   const { queues } = peer.speakerHost;
   const { playingOn } = queues;

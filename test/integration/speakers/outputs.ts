@@ -3,14 +3,15 @@ import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { startOutputs } from '../../../peer/speakers/outputs.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const withMpv = { skip: (await findProgram('mpv')) === undefined && 'mpv is not installed' };
 
 await t.test('a peer runs its speaker only when asked, and stops it with itself', withMpv, async (t) => {
-  const quiet = await startPeerOf(t, await home(t), { speaker: true });
-  const peer = await startPeerOf(t, await home(t), { speaker: true, runsOutputs: true });
+  const quiet = await settledPeer(t, await home(t), { speaker: true });
+  const peer = await settledPeer(t, await home(t), { speaker: true, runsOutputs: true });
   const { devices } = peer.core.house;
   await until('the speaker is listed', SOON_MS, () => devices.all().length > 0, Boolean);
   t.match(devices.all(), [{ id: speakerIdOf(peer.core.id), type: 'speaker', isHere: true }]);
@@ -21,7 +22,7 @@ await t.test('a peer runs its speaker only when asked, and stops it with itself'
 
 await t.test('an output that fails to load is reported, and the others run', async (t) => {
   const events: unknown[] = [];
-  const peer = await startPeerOf(t, await home(t));
+  const peer = await settledPeer(t, await home(t));
   const working = { start: () => ({ close: async () => void events.push('closed') }) };
   const outputs = startOutputs([() => Promise.reject(new Error('broken')), async () => working], {
     ...peer.speakerHost,

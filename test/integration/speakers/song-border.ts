@@ -7,20 +7,16 @@ import type { Output, OutputEvent } from '../../../peer/speakers/output.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test("the next song is not moved to the former one's position", async (t) => {
   const folders = await home(t);
   for (const i of [0, 1])
     await writeFile(join(folders.music, `${i}.wav`), wav({ seconds: 60, frequency: 300 + i, tags: tags(`Song ${i}`) }));
-  const peer = await startPeerOf(t, folders);
-  const { value: songs } = await until(
-    'the songs are known',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === 2,
-  );
+  const peer = await settledPeer(t, folders);
+  const songs = await songsOf(peer);
   const device = contentId<DeviceId>('kitchen');
   const seeks: number[] = [];
   let hasNext = false;

@@ -12,9 +12,10 @@ import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const TITLES = ['Rock & <Roll>', 'Two', 'Three', 'Four'];
@@ -26,7 +27,7 @@ async function start(t: Test, { seconds = 60 } = {}) {
   const folders = await home(t);
   for (const [i, title] of TITLES.entries())
     await writeFile(join(folders.music, `${i}.wav`), wav({ seconds, frequency: 300 + i, tags: tags(title) }));
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const client = await Client.local(folders.data);
   const eventually = async <T>(claim: string, read: () => T | Promise<T>, holds: (value: T) => boolean = Boolean) =>
     (await until(claim, SOON_MS, read, holds)).value;
@@ -221,7 +222,7 @@ test('the queue waits for a device that takes longer to start than the song last
 
 test('a computer stands back if another one steps in at the same moment', async (t) => {
   const { peer, mock, id, songs, eventually, change, hasNext } = await start(t);
-  const { core } = await startPeerOf(t, await home(t));
+  const { core } = await settledPeer(t, await home(t));
   let answersAsDriver = 0;
   const state = () => {
     // It starts driving once the first computer has decided that the speaker is free.

@@ -4,9 +4,10 @@ import t from 'tap';
 import { stationAsSong } from '../../../lib/playback/station-id.ts';
 import { createMedia } from '../../../peer/speakers/renderer-media.ts';
 import { saveStation } from '../../../peer/features/stations/manage.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
 import { head, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const AUDIO = 'the audio';
 
@@ -22,7 +23,7 @@ async function rawResponse(url: string, userAgent: string): Promise<string> {
 }
 
 t.test('only Sonos and Cast devices get a station in chunks', async (t) => {
-  const peer = await startPeerOf(t, await home(t), { internet: TEST_INTERNET });
+  const peer = await settledPeer(t, await home(t), { internet: TEST_INTERNET });
   const { url } = await stationServer(t, { '/': (socket) => socket.write(head('audio/mpeg') + AUDIO) });
   const { id } = await saveStation(peer.core, { name: 'FM', url });
   const device = { renderer: await (await MockRenderer.start(t)).client(), contentTypes: [] };

@@ -6,12 +6,13 @@ import { Client } from '../../../bin/client.ts';
 import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
 import { stationsIn } from '../../../peer/features/stations/station-file.ts';
 import { linesOf } from '../../fixtures/backups/backups.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { file, head, stationDirectory, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const JAZZ = 'http://radio.example/jazz';
@@ -114,14 +115,14 @@ t.test('music apps get an address that plays for a station that is a playlist', 
   await as.machine.ask('POST /api/users/app-remove', { body: { user: 'Gil', app: 'Car' } });
   t.match(await opened(streamUrl), /code="40"/, 'the address ends with the password');
 
-  const laptop = await startPeerOf(t, await home(t), { internet });
+  const laptop = await settledPeer(t, await home(t), { internet });
   await add(new Caller(laptop), { name: 'Open', url: relayed[0] });
   t.equal(await opened((await stationsOf(await MusicApp.of(laptop)))[0].streamUrl), 'sound', 'also in an open house');
 });
 
 t.test('a file that is too large is refused with the reason, by each command and by the peer', async (t) => {
   const where = await home(t);
-  const laptop = await startPeerOf(t, where, { internet });
+  const laptop = await settledPeer(t, where, { internet });
   const path = join(where.data, 'list.m3u');
   await writeFile(path, `${JAZZ}\n#`.padEnd(STATION_PLAYLIST_BYTES_MAX));
   const run = (...words: string[]) => quickly('--data', where.data, ...words, path);
@@ -167,7 +168,7 @@ t.test('a backup restores stations once, and allows no local address', async (t)
 
 t.test("stations from the command line move in without changing the household's own", async (t) => {
   const where = await home(t);
-  const laptop = await startPeerOf(t, where, { internet });
+  const laptop = await settledPeer(t, where, { internet });
   const station = (...words: string[]) => quickly('--data', where.data, 'station', ...words);
   t.match(await add(new Caller(laptop), { name: 'Attic', url: LOCAL }), refused, 'also on an open network');
   const path = join(where.data, 'list.m3u');

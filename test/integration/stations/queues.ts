@@ -9,9 +9,10 @@ import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND, THIRD } from '../../fixtures/released.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS, holds, Boolean);
@@ -19,7 +20,7 @@ const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS
 t.setTimeout(120_000);
 t.test('a station plays for as long as it exists and its device is there', async (t) => {
   const clock = new SkippingClock();
-  const { core } = await startPeerOf(t, await home(t), { clock });
+  const { core } = await settledPeer(t, await home(t), { clock });
   const url = 'http://radio.invalid/';
   const id = stationIdOf(url);
   await core.people(({ stations }) => stations.save({ id, name: 'FM', url, homePage: '', isLocal: false }));

@@ -15,7 +15,8 @@ import { flac, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PATH = process.env['PATH'];
@@ -40,10 +41,10 @@ async function house(t: Test, name: string, image: Buffer, starts: readonly stri
     join(owned.music, 'image.cue'),
     `PERFORMER "Ida"\nTITLE "Set"\nFILE "${name}" WAVE\n${tracks.join('')}`,
   );
-  const owner = await startPeerOf(t, owned);
+  const owner = await settledPeer(t, owned);
   // A copy would fetch the whole image, whatever is played.
   const background = new BackgroundControl().hold('copies');
-  const listener = await startPeerOf(t, empty, { cacheBytes: 100e6, background });
+  const listener = await settledPeer(t, empty, { cacheBytes: 100e6, background });
   const areListed = (songs: readonly SongJson[]): boolean =>
     songs.length === starts.length && songs.every(({ machines }) => machines === 1);
   const { value } = await until('the tracks are listed', SOON_MS, () => songsOf(listener), areListed);

@@ -8,7 +8,8 @@ import type { SongId } from '../../../lib/ids.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { decoded, withFfmpeg } from '../../fixtures/music/images.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const bytesOf = async (answer: Response | Promise<Response>): Promise<Buffer> =>
@@ -28,8 +29,8 @@ async function house(t: Test) {
   await writeFile(flacPath, flac({ ...song, audible: true }));
   // Another pitch tells which file a transcoded song was made from.
   await writeFile(join(lossy.music, 'rain.mp3'), await mp3({ ...song, frequency: 2_000 }));
-  let owner = await startPeerOf(t, lossless);
-  const listener = await startPeerOf(t, lossy, { cacheBytes: 0 });
+  let owner = await settledPeer(t, lossless);
+  const listener = await settledPeer(t, lossy, { cacheBytes: 0 });
   const isMerged = ([first, second]: readonly SongJson[]): boolean => !second && first?.versions?.length === 1;
   const { value } = await until('the song is listed once', SOON_MS, () => songsOf(listener), isMerged);
   const { id } = value[0] as SongJson;
@@ -46,7 +47,7 @@ async function house(t: Test) {
       fetch(`${listener.httpUrl}/api/songs/${id}/audio${query}`, { headers }),
     goOffline: () => owner.stop().then(() => becomes('mp3')),
     comeBack: async () => {
-      owner = await startPeerOf(t, lossless);
+      owner = await settledPeer(t, lossless);
       await becomes('flac');
     },
   };

@@ -5,7 +5,8 @@ import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { gainOf } from '../../../lib/music/loudness.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffprobe', ['-version']).status !== 0 && 'ffmpeg is not installed';
@@ -44,7 +45,7 @@ t.test('reported cases', { skip }, async (t) => {
   }
   let isOnBattery = true;
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
-  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6, loudness });
+  const peer = await settledPeer(t, folders, { cacheBytes: 100e6, loudness });
   const progress = async () => (await get<StatusJson>(`${peer.httpUrl}/api/status`)).loudness;
   await until(
     'all songs wait for power',

@@ -4,7 +4,8 @@ import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { contentId } from '../../../lib/ids.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffprobe', ['-version']).status !== 0 && 'ffmpeg is not installed';
@@ -28,7 +29,7 @@ t.test('a transcoded song has its gains, also after they were changed', { skip }
     await rename(draft, join(folders.music, 'Loud.flac'));
   };
   await write(-9.5);
-  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6 });
+  const peer = await settledPeer(t, folders, { cacheBytes: 100e6 });
   const songWith = async (gainDb: number) => {
     const read = async () => (await songsOf(peer)).find((song) => song.trackLoudness?.gainDb === gainDb);
     return (await until('the song is scanned', SOON_MS, read, Boolean)).value?.id;
@@ -60,7 +61,7 @@ t.test('a measurement changes no byte of a transcoded stream, so it can be resum
   execFileSync('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', 'sine=d=3', join(folders.music, 'Plain.flac')]);
   let isOnBattery = true;
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
-  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6, loudness });
+  const peer = await settledPeer(t, folders, { cacheBytes: 100e6, loudness });
   const song = async () => (await songsOf(peer))[0];
   const { value: before } = await until('the song is scanned', SOON_MS, song, Boolean);
   const password = async () => (await peer.core.appPasswords())[0];

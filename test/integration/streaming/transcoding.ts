@@ -23,7 +23,8 @@ import { mp3, wav } from '../../fixtures/audio.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
 import { specification } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Of each song. */
@@ -53,13 +54,8 @@ async function house(t: Test) {
   const folders = await home(t);
   await writeFile(join(folders.music, '-i wav; $(id).wav'), wav({ seconds: SECONDS, tags: tags('wav') }));
   await writeFile(join(folders.music, 'mp3.mp3'), await mp3({ seconds: SECONDS, frequency: 500, tags: tags('mp3') }));
-  const peer = await startPeerOf(t, folders, { cacheBytes: 100e6 });
-  const { value: songs } = await until(
-    'the songs are found',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === 2,
-  );
+  const peer = await settledPeer(t, folders, { cacheBytes: 100e6 });
+  const songs = await songsOf(peer);
   const {
     value: [p = ''],
   } = await until(

@@ -5,7 +5,8 @@ import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { ownAddresses } from '../../../discovery/interfaces.ts';
 import { isTailscaleAddress } from '../../../peer/transport/overlay.ts';
-import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const NAME = 'nas.tail1.ts.net';
 const ADDRESS = '100.64.0.7';
@@ -13,7 +14,7 @@ const OPTIONS = { skip: ownAddresses().some(isTailscaleAddress) && "has an addre
 
 async function start(t: Test, advertised: string) {
   const folders = await home(t);
-  await startPeerOf(t, folders, { advertise: [{ host: advertised, port: 17_784 }] });
+  await settledPeer(t, folders, { advertise: [{ host: advertised, port: 17_784 }] });
   const client = await Client.local(folders.data);
   const ask = (host: string, path = '/api/status', headers = {}): Promise<string> =>
     new Promise((resolve, reject) => {

@@ -200,7 +200,7 @@ t.test("an upload is closed to other members, and is deleted when it's abandoned
   const { id } = (await as.Anna.ask('POST /api/uploads', { body: { profile: 'Anna', files: offered(ALBUM) } })).json;
   t.equal((await as.Ben.ask('POST /api/uploads/:id/cancel', { params: { id } })).status, 403);
   t.equal((await as.Anna.ask('GET /api/uploads/:id', { params: { id } })).json.state, 'receiving');
-  clock.skip(UPLOAD_IDLE_MS + 1_000);
+  await clock.skip(UPLOAD_IDLE_MS + 1_000);
   await until(
     'it is deleted',
     SOON_MS,

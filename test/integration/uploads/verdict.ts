@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { PlaybackProgram } from '../../fixtures/houses/playback-program.ts';
@@ -18,7 +19,9 @@ t.test(
   { skip: releasedMissing() },
   async (t) => {
     const clock = new SkippingClock();
-    const nas = await computer(t, 'nas', undefined, { clock });
+    // Otherwise the NAS would soon fetch an intact copy, which does count.
+    const background = new BackgroundControl().hold('copies');
+    const nas = await computer(t, 'nas', undefined, { clock, background });
     await PlaybackProgram.start(t, {
       network: networkOf(t),
       name: 'old',

@@ -10,7 +10,8 @@ import { quickly } from '../../fixtures/command.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };
@@ -47,7 +48,7 @@ async function house(t: Test) {
   const homes = [await home(t), await home(t)] as const;
   const mp3s = await writeAlbum(homes[0].music, { ...REEDS, format: 'mp3' });
   await writeAlbum(homes[0].music, CONCERT);
-  const peers = [await startPeerOf(t, homes[0]), await startPeerOf(t, homes[1])] as const;
+  const peers = [await settledPeer(t, homes[0]), await settledPeer(t, homes[1])] as const;
   const anna = new Listener(peers[0].httpUrl, homes[0]);
   const other = new Listener(peers[1].httpUrl, homes[1]);
   await other.album('Reeds', 3, 'mp3');
@@ -90,7 +91,7 @@ t.test('user data follows better files that arrive before the old ones go', asyn
   for (const each of [anna, other]) t.same(...(await eventually(() => userDataOf(each, playlist), FOLLOWED)));
 
   await Promise.all(peers.map((peer) => peer.stop()));
-  const again = new Listener((await startPeerOf(t, homes[1])).httpUrl, homes[1]);
+  const again = new Listener((await settledPeer(t, homes[1])).httpUrl, homes[1]);
   t.same(await userDataOf(again, playlist), FOLLOWED, 'the first answers after a restart are complete');
 
   const [better, punt, sluice] = (await again.album('Reeds', 3)).map(({ id }) => id);
@@ -128,7 +129,7 @@ t.test('user data waits for better files that arrive after the old ones have gon
   t.same(await entries(other), [[null, 'Ida Marsh', 'Heron']]);
 
   await peers[0].stop();
-  const restarted = await startPeerOf(t, homes[0]);
+  const restarted = await settledPeer(t, homes[0]);
   const again = new Listener(restarted.httpUrl, homes[0]);
   t.same(await entries(again), [[null, 'Ida Marsh', 'Heron']], 'after a restart');
   await writeAlbum(homes[0].music, { ...REEDS, format: 'flac' });
@@ -161,7 +162,7 @@ t.test('an edit stays on its album when an earlier album with the same audio arr
   const where = await home(t);
   const hits = { ...REEDS, album: 'Greatest Hitz', year: 2015, titles: ['Heron'], format: 'flac' } as const;
   await writeAlbum(where.music, hits);
-  const anna = new Listener((await startPeerOf(t, where)).httpUrl, where);
+  const anna = new Listener((await settledPeer(t, where)).httpUrl, where);
   await anna.act('corrections', { songs: [(await anna.album(hits.album, 1))[0]?.id], album: 'Greatest Hits' });
   await writeAlbum(where.music, { ...hits, album: 'Debut', year: 1990 });
   const albums = async () =>
@@ -191,7 +192,7 @@ t.test('each track of a cue sheet has its own user data, which survives splittin
   const sheet = join(where.music, 'disc.cue');
   await writeFile(image, flac({ seconds: 3 }));
   await writeFile(sheet, cueSheet('disc.flac', titles));
-  const anna = new Listener((await startPeerOf(t, where)).httpUrl, where);
+  const anna = new Listener((await settledPeer(t, where)).httpUrl, where);
   const [, buoy] = (await anna.album('Harbour', 3, 'wav')).map(({ id }) => id);
   await anna.act('stars', { songs: [buoy], starred: true });
   const liked = async (): Promise<SongJson[]> => (await anna.get('songs?profile=Anna&only=loved')).songs;

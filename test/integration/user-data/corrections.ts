@@ -7,7 +7,8 @@ import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
 
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const anna = profileNamed('Anna');
@@ -20,7 +21,7 @@ t.test(
       const tags = { title, artist: 'Paper Lanterns', album: 'Kitchen Widnow', track: i + 1 };
       await writeFile(join(one.music, `${i}.wav`), wav({ seconds: 1, frequency: 300 + 40 * i, tags }));
     }
-    const peer = await startPeerOf(t, one);
+    const peer = await settledPeer(t, one);
     const found = async (words: string): Promise<readonly string[]> =>
       (await peer.core.songs.search(words, { limit: 10, offset: 0 })).songs.map(({ title }) => title);
     const albums = async (): Promise<readonly string[]> =>

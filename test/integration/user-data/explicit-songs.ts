@@ -6,13 +6,14 @@ import type { RouteName } from '../../../lib/api/request.ts';
 import { contentId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { backupOf, computer, restore } from '../../fixtures/backups/backups.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, quickly } from '../../fixtures/command.ts';
 import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/music/explicit-songs.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
-import { home, networkNamed, networkOf, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
 const where = await home(t);
 const network = networkOf(t);
@@ -125,7 +126,7 @@ t.test('the setting survives a rename, a restart and moves', async (t) => {
   await ben.post('POST /api/profiles/rename', { from: 'Ben', to: 'Benny' });
   await becomes(first, true);
   await first.stop();
-  const again = await startPeerOf(t, where, { network });
+  const again = await settledPeer(t, where, { network });
   await becomes(again, true);
   const other = await privateHouse(t, { Zoe: 'owner' }, undefined, { network: networkNamed('other-household') });
   await again.core.network.join((await other.core.network.show()).code as string, { bring: true });

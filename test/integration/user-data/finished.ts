@@ -8,9 +8,10 @@ import { Browser } from '../../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
-import { home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const PASSWORD = 'seven red boats';
 const HOUR_MS = 3_600_000;
@@ -89,7 +90,7 @@ t.test('release 0.8 hides what is finished, and passes it on', { skip: releasedM
   const start = async () => {
     const where = await home(t);
     await writeFile(join(where.music, 'tide.flac'), BOOK);
-    const peer = await startPeerOf(t, where, { network: networkOf(t) });
+    const peer = await settledPeer(t, where, { network: networkOf(t) });
     return { peer, where, api: new Listener(peer.httpUrl, where) };
   };
   const [old, first] = await Promise.all([releasedComputer(t, EIGHTH_COMMIT, { 'tide.flac': BOOK }), start()]);

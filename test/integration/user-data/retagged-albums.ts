@@ -6,7 +6,8 @@ import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('marks are listed under the current id after files are retagged and renamed', async (t) => {
@@ -15,7 +16,7 @@ t.test('marks are listed under the current id after files are retagged and renam
   const tag = (album: string, artist: string) =>
     writeFile(file, wav({ seconds: 1, tags: { title: 'One', album, artist } }));
   await tag('Blue Huor', 'Nroa');
-  const peer = await startPeerOf(t, folders);
+  const peer = await settledPeer(t, folders);
   const caller = new Caller(peer);
   const idsOf = async (album: string) => {
     const { value: song } = await until(

@@ -8,8 +8,9 @@ import { BEST_OF, DELUXE, STANDARD, writeAlbum } from '../../fixtures/music/albu
 import { quickly } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const PHONE = contentId('phone');
 const ALL_TITLES = ['Gust', 'Landing', 'New One', 'Spare Reel', 'String', 'Tail'];
@@ -23,8 +24,8 @@ t.test('three albums on two computers', async (t) => {
   const standardFolder = await writeAlbum(one.music, STANDARD);
   const bestFolder = await writeAlbum(one.music, BEST_OF);
   await writeAlbum(two.music, DELUXE);
-  const peer = await startPeerOf(t, one);
-  const second = await startPeerOf(t, two);
+  const peer = await settledPeer(t, one);
+  const second = await settledPeer(t, two);
   const anna = new Listener(peer.httpUrl, one);
   const other = new Listener(second.httpUrl, two);
   const albumsOn = async (each: Listener) => {
@@ -182,7 +183,7 @@ t.test(`${SECOND} understands what was picked from a deluxe edition`, { skip: re
   const one = await home(t);
   const two = await home(t);
   for (const album of [STANDARD, DELUXE]) await writeAlbum(one.music, album);
-  const anna = new Listener((await startPeerOf(t, one)).httpUrl, one);
+  const anna = new Listener((await settledPeer(t, one)).httpUrl, one);
   const options = ['--data', two.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const { http } = await startProgram(t, releasedProgram(SECOND), [two.music, ...options]);
   const older = new Listener(http, two);

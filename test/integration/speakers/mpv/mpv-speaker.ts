@@ -11,8 +11,9 @@ import { findProgram } from '../../../../lib/programs.ts';
 import { profileNamed } from '../../../../peer/user-data/base/profile.ts';
 import type { QueueUpdate } from '../../../../lib/api/playback.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
+import { settledPeer } from '../../../fixtures/peer.ts';
 import { writeScript } from '../../../fixtures/speakers/mpv.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, tags } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const program = (await findProgram('mpv')) ?? '';
@@ -24,13 +25,8 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   const { music, data } = await home(t);
   for (const [i, title] of ['One', 'Two'].entries())
     await writeFile(join(music, `${i}.wav`), wav({ seconds: 3, frequency: 300 + i, tags: tags(title) }));
-  const peer = await startPeerOf(t, { music, data });
-  const { value: songs } = await until(
-    'songs are known',
-    SOON_MS,
-    () => songsOf(peer),
-    ({ length }) => length === 2,
-  );
+  const peer = await settledPeer(t, { music, data });
+  const songs = await songsOf(peer);
   const troubles: string[] = [];
   const speaker = mpvSpeaker({
     host: peer.speakerHost,
@@ -91,8 +87,8 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   // The WAV is larger than mpv's buffer, so its end cannot have been read when its computer goes offline.
   await writeFile(join(owned.music, 'rain.wav'), wav(song));
   await writeFile(join(own.music, 'rain.mp3'), await mp3(song));
-  const owner = await startPeerOf(t, owned);
-  const peer = await startPeerOf(t, own, { cacheBytes: 0 });
+  const owner = await settledPeer(t, owned);
+  const peer = await settledPeer(t, own, { cacheBytes: 0 });
   const isMerged = ([first]: readonly SongJson[]): boolean => first?.versions?.length === 1;
   const { value: songs } = await until('the song is listed once', SOON_MS, () => songsOf(peer), isMerged);
   const log = join(own.data, 'mpv.log');
@@ -134,7 +130,7 @@ t.test(
   { skip: program === '' && 'mpv is not installed' },
   async (t) => {
     const { music, data } = await home(t);
-    const peer = await startPeerOf(t, { music, data });
+    const peer = await settledPeer(t, { music, data });
     const BROKEN = 'echo "cannot open libass.so.9" >&2; exit 127';
     const path = await writeScript(join(music, 'mpv'), BROKEN);
     const troubles: string[] = [];

@@ -10,7 +10,8 @@ import { findProgram } from '../../../../lib/programs.ts';
 import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { eventually, Listener } from '../../../fixtures/clients/listener.ts';
-import { home, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
+import { settledPeer } from '../../../fixtures/peer.ts';
+import { home, SOON_MS, tags } from '../../../fixtures/whole-peer.ts';
 
 const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
@@ -21,8 +22,8 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
   const kitchen = await home(t);
   const hall = await home(t);
   await writeFile(join(kitchen.music, 'rain.wav'), wav({ seconds: 60, tags: tags('Rain') }));
-  const peer = await startPeerOf(t, kitchen);
-  const api = new Listener((await startPeerOf(t, hall)).httpUrl, hall);
+  const peer = await settledPeer(t, kitchen);
+  const api = new Listener((await settledPeer(t, hall)).httpUrl, hall);
   const folder = join(kitchen.data, 'sound-card');
   const end = new AbortController();
   const ended = mpvSpeaker({

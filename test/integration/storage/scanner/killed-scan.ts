@@ -8,8 +8,9 @@ import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../../../lib/m
 import { EMPTY_VECTOR } from '../../../../lib/protocol/vector.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { PROGRAM } from '../../../fixtures/command.ts';
+import { settledPeer } from '../../../fixtures/peer.ts';
 import { startProgram } from '../../../fixtures/released.ts';
-import { home, networkOf, SOON_MS, startPeerOf } from '../../../fixtures/whole-peer.ts';
+import { home, networkOf, SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 import { LOOPBACK_NAME } from '../../../fixtures/loopback.ts';
 
@@ -43,13 +44,7 @@ t.test('songs play during a scan, and kills neither lose a song nor mark one as 
   };
 
   const finishAndCheck = async (claim: string): Promise<void> => {
-    const peer = await startPeerOf(t, place, { network });
-    await until(
-      'the scan has ended',
-      3 * SOON_MS,
-      () => peer.core.status(),
-      ({ catalog }) => !catalog.scanning,
-    );
+    const peer = await settledPeer(t, place, { network });
     const { replica } = await peer.core.session();
     const delta = await replica.delta(replica.self, EMPTY_VECTOR);
     const announced: string[] = [];

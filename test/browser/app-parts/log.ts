@@ -6,6 +6,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { scriptLog } from '../../fixtures/parts/scripted-log.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -20,6 +21,9 @@ appTest('an open page tells what somebody does on another machine, in words', as
   await kitchen.core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Downstairs' }));
   await watch.visit(`${kitchen.httpUrl}/log`, { name: 'Nora', page });
   await page.locator('.entry-told').first().waitFor();
+  // A concurrent event could be ordered between the three songs, and would split their entry.
+  await watch.settled(page);
+  await settled(kitchen, attic);
   const ben = profileNamed('Ben');
   const songs = (await songsOf(attic)).filter(({ album }) => album === 'Salt Hours').map(({ id }) => id as SongId);
   const { id, items } = await attic.core.people(({ playlists }) => playlists.create(ben, { name: 'Upstairs', songs }));

@@ -69,7 +69,7 @@ export class Watch {
     if (loginLink !== undefined) await page.request.get(loginLink, { failOnStatusCode: true });
 
     await page.goto(url);
-    await page.locator('main h1').first().waitFor({ state: 'attached' });
+    await page.locator('main :is(h1, h2)').first().waitFor({ state: 'attached' });
     return page;
   }
 
@@ -136,9 +136,11 @@ export async function hold(page: Page, url: string, isHeld = (_: Request) => tru
   return release;
 }
 
-/** Waits until the page has drawn its current state and run the effects of that, which follow a frame later. */
-export const drawn = (page: Page): Promise<unknown> =>
-  page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))');
+/** A page expression that resolves when the page has been drawn and has run its effects, which follow a frame later. */
+export const DRAWN =
+  'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))';
+
+export const drawn = (page: Page): Promise<unknown> => page.evaluate(DRAWN);
 
 /** Second of the song that the player shows. */
 export const secondOf = async (page: Page): Promise<number> =>

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { SOON_MS } from '../../lab/until.ts';
+import { DRAWN } from '../app-parts/visitor.ts';
 import { navigateTo } from './phone.ts';
 
 export interface Driver {
@@ -88,6 +89,8 @@ export class Screen {
     await this.until('the page to be left', isBlank);
     await this.driver.evaluate(navigateTo(path));
     await this.until(`${path} to open`, async () => !(await isBlank()));
+    // A page reads its address, and may redirect, in effects that run a frame after it is drawn.
+    await this.driver.evaluate(DRAWN);
   }
 
   /** Taps the first match, and returns its name. */

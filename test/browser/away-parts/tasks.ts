@@ -1,6 +1,8 @@
 // Runs one table of listening tasks in each state that a phone's connection can be in.
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Test } from 'tap';
+import { HTTP_CHANGES_PER_SECOND } from '../../../lib/limits.ts';
 import type { Link, LinkState } from './phone-link.ts';
 import { CONTROLS, type Outcome } from './tasks-controls.ts';
 import { DEVICES, PAUSED_ELSEWHERE, pauseElsewhere } from './tasks-devices.ts';
@@ -28,6 +30,9 @@ export const LEFT_WITH_APP_OPEN: readonly State[] = [
   { name: 'while packets are silently dropped', link: 'drop' },
 ];
 
+/** A task sends about three changes. At full speed, the computer's rate limit would refuse some of them. */
+const TASK_MS_MIN = 3_000 / HTTP_CHANGES_PER_SECOND;
+
 const ROUTES = [...readFileSync('web/app.tsx', 'utf8').matchAll(/ path="(\/.*?)"/g)].map((match) => match[1]!);
 
 async function download({ screen, library }: Scene): Promise<void> {
@@ -47,7 +52,9 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
     (CONTROLS[route] ?? []).filter((one) => !(scene.isAway && (one.isOnlyAtHome || one.outcome.kind === 'radio')));
   // Each task builds on the last one, so the first failure ends the run.
   const task = async (title: string, run: () => Promise<unknown>): Promise<void> => {
+    const paced = scene.isAway ? undefined : sleep(TASK_MS_MIN);
     await run().catch((cause) => Promise.reject(new Error(`${title}: ${cause.message}`, { cause })));
+    await paced;
     t.pass(title);
   };
 

@@ -18,8 +18,8 @@ export function noticeUserData({ house, model }: World): void {
 
 /** A backup has to have everything from before the time that is reported for it. */
 async function takeDataReport({ house, model }: World, disk: BackupDisk): Promise<void> {
-  const { folder, savedAtMs } = await house.client(disk.computer).api('GET /api/storage/data');
-  if (savedAtMs === null || house.places.backupDiskAt(folder) !== disk) return;
+  const { folder, savedAtMs, isOutranked } = await house.client(disk.computer).api('GET /api/storage/data');
+  if (savedAtMs === null || isOutranked || house.places.backupDiskAt(folder) !== disk) return;
   // A computer that has just started saves what it has, before it hears what it has missed.
   const { syncedAtMs = Infinity } = model.computer(disk.computer);
   if (savedAtMs < syncedAtMs && model.othersOf(disk.computer).length > 0) return;
@@ -31,6 +31,8 @@ async function takeDataReport({ house, model }: World, disk: BackupDisk): Promis
 export function takeUpToDate({ model }: World, disk: BackupDisk, report: DiskReport | undefined): void {
   const { revision } = model.networkOf(disk.computer);
   if (report?.state !== 'complete' || !report.withData || !revision) return;
+  // The computers warn that a restore would choose another house's backup on this disk.
+  if (report.userData === 'outranked') return;
   // A house that has never had user data saves none.
   if (historyOf(revision).some(({ summary }) => summary !== 'nothing')) reportData(disk, revision);
 }

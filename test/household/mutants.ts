@@ -122,8 +122,8 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/backup-disks/connected-disk.js',
-        find: 'identity?.id === this.id',
-        replace: 'Boolean(identity) || false',
+        find: 'identity?.id === this.id &&',
+        replace: 'Boolean(identity) || false &&',
       },
     ],
   },

@@ -2,6 +2,7 @@
 // leaves one behind.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
+import { MUTANTS } from '../../household/mutants.ts';
 import { broken } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
 import { testFileOf } from '../../sim/named-test.ts';
@@ -9,7 +10,7 @@ import { testFileOf } from '../../sim/named-test.ts';
 const TOP_LEVEL_TITLE = /^(?:await |for .*\n  )?(?:t\.)?test\(\s*(['"`])((?:\\.|(?!\1).)*)\1/gm;
 
 t.test('every mutation fits the code', async (t) => {
-  for (const mutation of MUTATIONS) t.doesNotThrow(() => broken(mutation), mutation.name);
+  for (const mutation of [...MUTATIONS, ...MUTANTS]) t.doesNotThrow(() => broken(mutation), mutation.name);
 });
 
 t.test('every mutation has its own name, and either seeds or a test', async (t) => {

@@ -7,7 +7,7 @@ import type { SpeakerHost } from '../outputs.ts';
 import { Speaker, type SpeakerOptions } from '../speaker.ts';
 import { Mpv, type Track } from './mpv.ts';
 
-export interface MpvSpeakerOptions extends Omit<SpeakerOptions<Track>, 'isShared' | 'queues' | 'source'> {
+export interface MpvSpeakerOptions extends Omit<SpeakerOptions<Track>, 'isNetworkSpeaker' | 'queues' | 'source'> {
   readonly host: SpeakerHost;
   /** Path of mpv. */
   readonly program: string;

@@ -1,8 +1,8 @@
 // Runs one table of listening tasks in each state that a phone's connection can be in.
 import { readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Test } from 'tap';
-import { HTTP_CHANGES_PER_SECOND } from '../../../lib/limits.ts';
+import { Access } from '../../../peer/http/auth/access.ts';
+import { replace } from '../../fixtures/replace.ts';
 import type { Link, LinkState } from './phone-link.ts';
 import { CONTROLS, type Outcome } from './tasks-controls.ts';
 import { DEVICES, PAUSED_ELSEWHERE, pauseElsewhere } from './tasks-devices.ts';
@@ -30,9 +30,6 @@ export const LEFT_WITH_APP_OPEN: readonly State[] = [
   { name: 'while packets are silently dropped', link: 'drop' },
 ];
 
-/** A task sends about three changes. At full speed, the computer's rate limit would refuse some of them. */
-const TASK_MS_MIN = 3_000 / HTTP_CHANGES_PER_SECOND;
-
 const ROUTES = [...readFileSync('web/app.tsx', 'utf8').matchAll(/ path="(\/.*?)"/g)].map((match) => match[1]!);
 
 async function download({ screen, library }: Scene): Promise<void> {
@@ -46,15 +43,16 @@ async function download({ screen, library }: Scene): Promise<void> {
 
 /** @param phone shows the listener's home page, and has stored nothing yet */
 export async function runTasks(t: Test, state: State, library: Library, phone: Driver, link: Link): Promise<void> {
+  // The tasks follow each other faster than a person could tap, and would run into the rate limit on changes.
+  replace(t, Access.prototype, 'countChange', () => undefined);
+
   const screen = new Screen(phone);
   const scene = { screen, library, isAway: state.link !== 'pass' };
   const controlsOf = (route: string) =>
     (CONTROLS[route] ?? []).filter((one) => !(scene.isAway && (one.isOnlyAtHome || one.outcome.kind === 'radio')));
   // Each task builds on the last one, so the first failure ends the run.
   const task = async (title: string, run: () => Promise<unknown>): Promise<void> => {
-    const paced = scene.isAway ? undefined : sleep(TASK_MS_MIN);
     await run().catch((cause) => Promise.reject(new Error(`${title}: ${cause.message}`, { cause })));
-    await paced;
     t.pass(title);
   };
 

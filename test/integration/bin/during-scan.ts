@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { song } from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { computer } from '../../fixtures/computer.ts';
+import { busyComputer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
@@ -23,7 +23,7 @@ t.test('while another computer is scanning', async (t) => {
   const attic = await busyPeer(t, folders, { name: 'attic', background });
 
   const own = await home(t);
-  const hall = await computer(t, 'hall', own);
+  const hall = await busyComputer(t, 'hall', own);
   await eventually(async () => (await hall.api.get('status')).catalog.songs > 0, true);
   const run = (line: string) => quickly(...line.split(' '), '--data', own.data);
 

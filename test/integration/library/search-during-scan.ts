@@ -2,7 +2,7 @@
 import { cp } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { fill, song } from '../../fixtures/backups/backup-disks.ts';
-import { computer } from '../../fixtures/computer.ts';
+import { busyComputer, computer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
@@ -32,7 +32,7 @@ const songCountOn = async (api: Listener) => (await api.get('status')).catalog.s
 
 t.test('a search on another computer brings a waiting song, and then its album', async (t) => {
   const attic = await scanning(t);
-  const { api, events, peer } = await computer(t, 'hall');
+  const { api, events, peer } = await busyComputer(t, 'hall');
   await eventually(async () => (await scansOn(api)).length, 1);
   t.match(await scansOn(api), [{ name: 'attic', progress: { total: SLOW_SCAN_SONGS }, disk: 'ok' }]);
 
@@ -70,7 +70,7 @@ t.test('a command can wait for a whole album', async (t) => {
 
 t.test('a computer that is switched off during its scan still counts as unfinished', async (t) => {
   const attic = await scanning(t);
-  const hall = await computer(t, 'hall');
+  const hall = await busyComputer(t, 'hall');
   await eventually(async () => (await songCountOn(hall.api)) > 0, true);
   const isScanning = async () => (await hall.api.get(`safe?peer=${attic.peer.core.id}`)).vanishing.scanning;
 

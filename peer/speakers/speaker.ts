@@ -447,8 +447,8 @@ export class Speaker<Track> {
     return true;
   }
 
-  /** Pauses a long recording that can't be played, at its last stored position, because skipping it would lose the
-   *  listener's place. @returns whether it paused; an ordinary song, or one that a group plays, gets skipped */
+  /** Pauses a book that can't be played, or long music with nothing after it, at its last stored position, because
+   *  skipping it would lose the listener's place. @returns whether it paused; in a group, everything gets skipped */
   async #pauseUnlessSkippable({ queue, entry, song, next }: Playing): Promise<boolean> {
     if (queue.devices.length > 1 || !pausesOnFailure(song, { hasNext: next !== undefined })) return false;
 

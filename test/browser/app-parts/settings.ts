@@ -65,6 +65,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
   await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
   t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');
   await press('Cerrar sesión');
+  await page.locator('[name=name]').fill('Bo');
   await page.locator('[type=password]').fill('not the password');
   await page.keyboard.press('Enter');
   await page.getByRole('alert').getByText('El nombre o la contraseña son incorrectos').waitFor();

@@ -8,7 +8,7 @@ import { Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree } from '../network.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { command, programMissing, startPeer } from '../peers.ts';
+import { command, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 const USB = '/run/usb';
@@ -43,7 +43,12 @@ t.test(
 
     await unplug();
     rmSync(join(musicFolder(host), deleted!.name));
-    await agree([peer], 2, PATIENCE_MS);
+    await until(
+      'the song is in the trash',
+      PATIENCE_MS,
+      () => status(peer),
+      ({ trash }) => trash?.songs === 1,
+    );
     await shell(`mount --bind /run/disk ${USB}`);
     t.match(await run('restore', '--deleted', '--in-place'), { code: 0, stdout: /Restored 1 of 1/ });
 

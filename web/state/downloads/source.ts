@@ -48,9 +48,10 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
   return new Response(JSON.stringify(chapters?.length ? { ...answer, chapters } : answer));
 }
 
-/** Connects the current listener's downloads to the rest of the app. It installs the hooks of api/offline.ts,
- *  which answer requests and apply likes, and keeps that module's signals up to date. Call it once. */
-export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): void {
+type ActiveDownloader = ReadonlySignal<Downloader | undefined>;
+
+/** Connects the current listener's downloads to the rest of the app. Call it once. */
+export function serveFrom(downloader: ActiveDownloader): void {
   const library = computed(() => {
     const active = downloader.value;
     void active?.version.value;
@@ -61,6 +62,12 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
     return new StoredLibrary(contents?.lists ?? [], (id) => contents?.audioIds.has(id) ?? false);
   });
 
+  installHooks(downloader, library);
+  updateSignals(downloader, library);
+}
+
+/** Installs the hooks of api/offline.ts, which answer requests and apply likes. */
+function installHooks(downloader: ActiveDownloader, library: ReadonlySignal<StoredLibrary>): void {
   offline.respond = async (path) => {
     const active = downloader.peek();
     await (path.startsWith(HOME_SHELF_PATH) ? active?.listed : active?.ready);
@@ -84,7 +91,10 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
 
   offline.withUnsentLikes = (liked) =>
     listenerOf(undefined, [...liked], downloader.peek()?.owner.outbox.all() ?? []).liked;
+}
 
+/** Keeps the signals of api/offline.ts up to date. */
+function updateSignals(downloader: ActiveDownloader, library: ReadonlySignal<StoredLibrary>): void {
   let previous: Downloader | undefined;
   downloader.subscribe((active) => {
     // The app may have cached answers from the previous listener's downloads, and has to drop them.

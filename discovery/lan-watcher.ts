@@ -181,8 +181,8 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     if (kindOfInterface({ name: subnet.interface }) !== 'lan')
       return { ...subnet, router: null, hasRouter: false, isArpReliable, upnpIds };
 
-    // Where the router's address may be hidden, a new lease (this computer's IP and MAC address) may be the only sign
-    // of a move, so the last result is only reused with the same lease.
+    // Some systems hide the router's address. A new lease (this computer's IP and MAC address) may then be the only
+    // sign of a move, so the last result is only reused with the same lease.
     const last = this.#continuing.find(
       (lan) => isSameSubnet(lan, subnet) && (isArpReliable || lan.lease === subnet.lease),
     );

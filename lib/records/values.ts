@@ -11,7 +11,7 @@ export interface ValueFormat<T> {
 }
 
 export interface ListFormat<T, Name> extends ValueFormat<T> {
-  /** Where a field is in the list, for code that replaces it without decoding the others. */
+  /** A field's position in the list, for code that replaces it without decoding the others. */
   readonly positionOf: (name: Name) => number;
 }
 
@@ -36,7 +36,7 @@ export const valueOf = <T>(codec: Codec<T>, { bytesMax = VALUE_BYTES_MAX } = {})
   decode: (value) => failingAs('BAD_OPERATION', () => codec.decode(decode(value, { bytesMax, code: 'BAD_OPERATION' }))),
 });
 
-/** A value that is always written anew, so that the fields of a newer version are ignored.
+/** A value that is always replaced whole, so that the fields of a newer version are ignored.
  *  @param least refuses a shorter list, even if the missing fields would accept that
  *  @param bytesMax refuses a larger value, including any newer fields */
 export function defineValue<T extends object>(

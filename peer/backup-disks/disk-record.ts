@@ -28,7 +28,7 @@ export interface DiskRecord extends DiskIdentity {
 
 /** A record as it is kept in the settings, so that it outlives the database. */
 export interface StoredDisk extends DiskRecord {
-  /** Where it was last connected here; empty if it never was. */
+  /** The path at which it was last connected here; empty if it never was. */
   readonly root: string;
   /** The creation time of the backup's id file, which tells the backup from a copy of it; 0 if unknown. */
   readonly birthMs: number;

@@ -171,7 +171,7 @@ const hostsToCheckRoutesFor = (interfaces: readonly Interface[], machines: reado
 const canRunLongTest = (machines: readonly ProbedMachine[]): boolean =>
   machines.some(({ multicastReplies }) => multicastReplies.checks.arrived > 0);
 
-/** Measures when the network stops forwarding a group. A group that was joined a moment ago would not be joined anew,
+/** Measures when the network stops forwarding a group. A group that was joined a moment ago would not be joined again,
  *  so this test begins when the short ones are over. */
 async function runLongTest(
   options: ProberOptions,

@@ -9,7 +9,7 @@ import { command } from '../../lib/system/command.ts';
 
 /** The packet loss from which a connection counts as weak. */
 const WEAK_PERCENT = 20;
-/** Peers join their groups anew every minute (discovery/multicast-socket.ts). */
+/** Peers join their groups again every minute (discovery/multicast-socket.ts). */
 const REMINDED_MS = 60_000;
 /** This many unreachable devices make an isolating access point likely. One or two may be sleeping phones. */
 const SILENT_DEVICES_MIN = 3;

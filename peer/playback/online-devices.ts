@@ -5,8 +5,8 @@ import type { OpenDevice } from './open-devices.ts';
 
 export type OnlineDevice = OpenDevice & { readonly machine: PeerId };
 
-/** Of two entries with one ID, a network speaker wins over a page that claims its ID. Among the computers that see a
- *  speaker, the one that controls it is best informed, followed by one that reports no problem. */
+/** Ranks entries that have the same ID. A network speaker wins over a page that claims its ID. Among the computers that
+ *  see a speaker, the one that controls it is best informed, followed by one that reports no problem. */
 function rankOf({ network }: OpenDevice): number {
   if (network === undefined) return 0;
   if (network.isDriven) return 3;

@@ -1,4 +1,4 @@
-// Devices that are connected to this machine at this moment: open web pages, the machine's own loudspeaker, and
+// Devices that are connected to this machine at this moment: open web pages, the machine's own speaker, and
 // the network speakers that it sees.
 import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { contentId, type DeviceId, type PeerId, NETWORK_SPEAKER_PREFIX } from '../../lib/ids.ts';
@@ -54,7 +54,7 @@ export interface NetworkSpeaker extends SoundSource {
 export interface OpenDevice {
   readonly id: DeviceId;
   readonly type: DeviceType;
-  /** Name of the person who uses the device; empty for a loudspeaker. */
+  /** Name of the person who uses the device; empty for a speaker. */
   readonly person: string;
   /** True if the sound comes out of this machine, and not of a phone that asks it for music. */
   readonly isHere: boolean;
@@ -67,7 +67,7 @@ export interface OpenDevice {
 }
 
 export class OpenDevices {
-  /** By id, the latest connection last. A page that connects anew may come before its old connection has ended. */
+  /** By id, the latest connection last. A page that connects again may come before its old connection has ended. */
   readonly #open = new Map<DeviceId, OpenDevice[]>();
   readonly #off = new WeakMap<OpenDevice, Millis | undefined>();
   readonly #onChange: (gone?: DeviceId) => void;

@@ -29,7 +29,7 @@ export function identifiedBy({ router, upnpIds, hasRouter }: Lan): 'hardware' | 
 export function matches(lan: Lan, { subnet, router, upnpIds, leases = [] }: StoredLan): boolean {
   if (subnet !== lan.cidr) return false;
   if (!lan.hasRouter) return !router && leases.length === 0;
-  // Where the system reliably shows routers' hardware addresses, a missing one counts as a mismatch too.
+  // If the system reliably shows routers' hardware addresses, a missing one counts as a mismatch too.
   if (router && (lan.router !== null || lan.isArpReliable)) return router === lan.router;
   if (upnpIds && lan.router === null) return upnpIds.some((id) => lan.upnpIds.includes(id));
   return leases.includes(lan.lease);

@@ -1,4 +1,4 @@
-// Devices: names of phones, browsers and loudspeakers, how loud each is, and how late its sound comes out.
+// Devices: names of phones, browsers and speakers, how loud each is, and how late its sound comes out.
 // Shared data does not tell if a device is on: the machine that it is connected to knows that (playback/open-devices.ts).
 import { contentId, type DeviceId } from '../../lib/ids.ts';
 import { DEVICE_NAME_CHARACTERS_MAX, SOUND_LATE_MS_MAX } from '../../lib/limits.ts';

@@ -1,5 +1,5 @@
 // Stores companions: the pictures and lyrics that were beside other computers' music. Each is kept as long as a song
-// that it belongs to is in the cache, so an album keeps its cover when its computer is gone for ever.
+// that it belongs to is in the cache, so an album keeps its cover when its computer is gone forever.
 //
 //     <id>.companion            the picture or the lyrics
 //     <PayloadId>.<id>.uses     empty: this song in the cache belongs to it

@@ -27,7 +27,7 @@ export interface Extras {
   drop(bytes: number): Promise<void>;
 }
 
-/** Songs that are classified before the event loop gets its turn. A smaller cache is measured anew every time. */
+/** Songs that are classified before the event loop gets its turn. A smaller cache is measured again every time. */
 const JUDGED_PER_TURN = 2_048;
 /** The measurement of a larger cache is reused for this long, so that measuring takes less than 1% of the time. */
 const MEASURED_MS_PER_SONG: Millis = 0.2;

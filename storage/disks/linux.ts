@@ -7,7 +7,7 @@ import { hostOf, shareOn } from './file-server.ts';
 /** Shares whose source names their server, and those whose source doesn't. */
 const NAMED_SHARES = /^(nfs4?|cifs|smb3|fuse\.sshfs)$/;
 const OTHER_SHARES = /^(afs|ceph|davfs|fuse\.(rclone|s3fs|glusterfs|gvfsd-fuse|kio-fuse))$/;
-/** A file system may be mounted over the folder that holds its own image, which would be followed for ever. */
+/** A file system may be mounted over the folder that holds its own image, which would be followed forever. */
 const LAYERS_MAX = 8;
 
 interface Mount {

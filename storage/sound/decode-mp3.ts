@@ -7,7 +7,7 @@ import type { SongBytes } from './pieces.ts';
 const SAMPLES_WITHOUT_PAST = 6 * 1152;
 
 export async function* decodeMp3(song: SongBytes): AsyncGenerator<Samples> {
-  // One for all pieces: to begin anew takes as long as a second of sound.
+  // All pieces share a decoder, because creating one takes as long as decoding a second of audio.
   const decoder = new MPEGDecoder();
   await decoder.ready;
   for (const { bytes, first } of song.pieces()) {

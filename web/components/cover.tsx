@@ -10,7 +10,7 @@ import './cover.css';
 import { hueOf } from './hue.ts';
 import { initialsOf } from './initials.ts';
 
-/** Sizes that the pages use, in pixels. Few sizes mean that a cover is seldom made anew. */
+/** Sizes that the pages use, in pixels. Few sizes mean that a cover is seldom made again. */
 export type CoverPixels = 96 | 320 | 800;
 
 interface CoverProps {

@@ -18,7 +18,7 @@ export interface HouseComputer extends Computer {
   readonly songs: number | undefined;
   /** Songs that no other online computer has. */
   readonly only: number;
-  /** Those of `only` that no backup disk or offline computer has either. */
+  /** The songs counted in `only` that no backup disk or offline computer has either. */
   readonly onlyUnsafe: number;
   /** When it was heard last; 0 if that is not known. */
   readonly heardAt: number;

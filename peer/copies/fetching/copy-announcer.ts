@@ -1,4 +1,4 @@
-// Keeps this computer's `copy` registers in step with its cache. Every write is flushed to disk on every computer, so
+// Keeps this computer's `copy` registers in sync with its cache. Every write is flushed to disk on every computer, so
 // the copies that are made in quick succession are announced together. Losses are always announced at once.
 import type { PayloadId } from '../../../lib/ids.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';

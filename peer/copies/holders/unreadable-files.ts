@@ -127,8 +127,8 @@ export class UnreadableFiles {
     const wasSuspect = this.#options.suspicion.pending;
     const found = await this.#find(new Set(folders));
     // After new damage, this computer is suspect until it has checked all of its files (verification/suspicion.ts).
-    // That must be announced before the first damaged file, and withdrawn only after the last. The check may begin or
-    // end during `#find`, so the state is read on both sides of it.
+    // The suspicion must be announced before the first damaged file, and withdrawn only after the last. The check may
+    // begin or end during `#find`, so the state is read on both sides of it.
     if (wasSuspect || this.#options.suspicion.pending) truth.set(SUSPECT_KEY, SUSPECT_VALUE);
     this.#restMs = Math.floor(found.size * REST_MS_PER_FILE);
 

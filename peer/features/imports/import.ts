@@ -1,5 +1,5 @@
-// One import: collects files, matches their songs, and previews or writes the result in the background. It also writes
-// a record of what it contained, in several parts, by which it can be undone.
+// Runs an import: collects files, matches their songs, and previews or writes the result in the background. It also
+// writes a record of what it contained, in several parts, by which it can be undone.
 import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import { TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';

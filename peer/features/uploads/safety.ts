@@ -15,7 +15,7 @@ const FRESH_MS = 120_000;
 /** Without progress for this long, no more copies are expected. */
 const STALLED_MS = 180_000;
 
-/** One file to read back on one computer. */
+/** A file that a particular computer is to read back. */
 export interface Check extends RemoteFile {
   /** The cover or lyrics to read instead of the audio file. */
   readonly companion?: string | undefined;

@@ -1,6 +1,6 @@
 // The index of all artists, which apps load whenever they open. A large library's takes a second to write, so each
 // artist's entry is kept as bytes until that artist changes. Kept entries are the same for everyone: those of artists
-// that the person has liked or rated are written anew for each request.
+// that the person has liked or rated are written again for each request.
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { Artist } from '../../../storage/library/album-artist-genre.ts';

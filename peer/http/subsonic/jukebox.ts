@@ -1,4 +1,4 @@
-// Music apps as remote controls: the calls of a "jukebox" play and control music on a loudspeaker of the house.
+// Music apps as remote controls: the calls of a "jukebox" play and control music on a speaker of the house.
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';

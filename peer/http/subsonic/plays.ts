@@ -115,7 +115,7 @@ const onApps = ({ peer }: Call, now: WallClock): readonly NowPlaying[] =>
     return { song, playing: { username: person, minutesAgo, playerId: 0, playerName: app, state, positionMs } };
   });
 
-/** Music of web pages and loudspeakers, in the whole house. */
+/** Music of web pages and speakers, in the whole house. */
 async function onDevices({ peer }: Call, now: WallClock): Promise<readonly NowPlaying[]> {
   const [devices, queues] = await Promise.all([peer.remote.devices(), peer.remote.queues()]);
   return devices.flatMap(({ id, name, type }) => {

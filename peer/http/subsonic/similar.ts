@@ -33,7 +33,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
 
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
-  // One more song is requested, in case the seed is among the results.
+  // The limit is raised by one, in case the seed is among the results.
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
   const { suggestions, catalog } = await peer.session();
   const found = await suggestions.radio(query).catch((error: unknown) => {

@@ -1,5 +1,5 @@
 // The only way to learn which songs a playlist's items stand for. A `PlaylistContents` comes from awaiting
-// `playlists.contents()`, which matches the late songs first, so no reader has to remember that. Ask anew for each job.
+// `playlists.contents()`, which matches the late songs first, so no reader has to remember that. Call it for each job.
 // A late song is an entry that was stored by name, because the library didn't have it.
 import assert from 'node:assert/strict';
 import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';

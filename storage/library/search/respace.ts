@@ -15,7 +15,7 @@ export interface Respaced {
 }
 
 export interface KnownSpacing extends Spacing {
-  /** Of a divided word. */
+  /** The two parts, if a word was divided. */
   readonly halves?: Halves;
 }
 

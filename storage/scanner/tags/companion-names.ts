@@ -15,7 +15,7 @@ export function lyricsAmong(names: readonly string[]): ReadonlyMap<string, strin
 
 const isTimed = (name: string): boolean => extname(name).toLowerCase() === '.lrc';
 
-/** Where the lyrics of a music file lie. */
+/** The path of a music file's lyrics. */
 export function lyricsPath(path: string, lyrics: ReadonlyMap<string, string>): string | undefined {
   const name = lyrics.get(stemOf(path));
   return name === undefined ? undefined : join(dirname(path), name);

@@ -6,7 +6,7 @@ import type { TagText } from './id3v2-texts.ts';
 import type { ParsedTags } from './parse-tags.ts';
 import { readPlainText } from './plain-text.ts';
 
-/** Where a file has several kinds of tag, the first one that has a field counts, as in music-metadata. */
+/** If a file has several kinds of tag, the first one that has a field counts, as in music-metadata. */
 const PRIORITY = 'matroska APEv2 vorbis ID3v2.4 ID3v2.3 ID3v2.2 exif asf iTunes AIFF ID3v1'.split(' ');
 
 /** ID3v2 before 2.4 separates several names by '/', which is why 'AC/DC' would come out as two. */

@@ -72,7 +72,7 @@ const Shelf = ({
 
 interface WindowProps {
   readonly computer: HouseComputer;
-  /** Those that end here. */
+  /** The wires that end at this window. */
   readonly wires: readonly Wire[];
   /** Its songs beside those of the computer that has most: 0 to 1. */
   readonly share: number;

@@ -14,7 +14,7 @@ interface Question {
 const PAGE = 100;
 /** Events of the first answer after a change. There are rarely more new ones. */
 const NEWS = 30;
-/** Answers after a change. If the page slept through more, it begins anew. */
+/** Answers after a change. If the page slept through more, it reloads the list. */
 const ANSWERS_MAX = 4;
 /** Rows at the end that say that more is coming. */
 const WAITING_ROWS = 8;

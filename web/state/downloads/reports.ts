@@ -1,7 +1,7 @@
 // Sends plays, likes and playlist changes, and keeps them until a computer of their own network has them. Each
 // such change is a report, and waits in the browser's outbox.
 //
-// A house is rebuilt when it is set up anew and its data is restored. The person can then take over the outbox from
+// A house is rebuilt when it is set up again and its data is restored. The person can then take over the outbox from
 // before (take-over.ts), whose reports are marked `isTakenOver`. Their songs and playlists may not have been restored
 // yet, so a refusal that may be due to that postpones such a report instead of dropping it.
 import { effect, signal } from '@preact/signals';

@@ -125,7 +125,7 @@ export class SongBytes implements Bytes {
     return true;
   }
 
-  /** Reads the next piece of the answer. Asks anew if the answer broke off. */
+  /** Reads the next piece of the response, and repeats the request if it was cut off. */
   async #more(): Promise<void> {
     if (await this.#moreFromStorage()) return;
 

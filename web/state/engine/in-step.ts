@@ -13,7 +13,7 @@ export const JUMP_SECONDS = 0.02;
 /** How far ahead a browser's reported output time may be. */
 const EARLY_MS = 50;
 
-/** The time on a context's clock of the audio that is coming out of the loudspeakers now. */
+/** The time on a context's clock of the audio that is coming out of the speakers now. */
 export function heardTime(context: AudioContext): number {
   // Firefox on Linux may hang if it is asked for its output latency while audio is starting.
   if (/X11.*Firefox/.test(navigator.userAgent)) return context.currentTime;

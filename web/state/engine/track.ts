@@ -1,4 +1,4 @@
-// A song on its way to the loudspeaker, and the pieces of sound that are scheduled for it.
+// A song on its way to the speaker, and the pieces of sound that are scheduled for it.
 import type { SongBytes } from './bytes.ts';
 import type { Fader } from './crossfade.ts';
 import type { Cut } from './cutters/cutter.ts';

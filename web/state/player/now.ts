@@ -1,4 +1,4 @@
-// The player's state, and the wiring that keeps the audio engine and the shared queue in step with it.
+// The player's state, and the wiring that keeps the audio engine and the shared queue in sync with it.
 // The commands behind the buttons are in player.ts.
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';

@@ -26,7 +26,7 @@ import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
 import { withLink } from '../settings/settings-link.tsx';
 
-/** The largest audio delay that can be set, which is enough for a slow loudspeaker. */
+/** The largest audio delay that can be set, which is enough for a slow speaker. */
 const LATE_MS_MAX = 500;
 const LOOK_MS = 2_000;
 

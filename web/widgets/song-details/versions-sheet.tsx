@@ -21,7 +21,7 @@ import { ScanNotice } from '../scans/scan-notice.tsx';
 const RESULTS = 6;
 
 interface Subject {
-  /** Of a song or an album. */
+  /** A song's or an album's id. */
   readonly id: string;
   readonly name: string;
 }

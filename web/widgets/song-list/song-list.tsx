@@ -12,7 +12,7 @@ import { SongGrid } from './song-grid.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { ColumnHeads } from './column-heads.tsx';
 
-/** Of a longer list, only the rows on the screen are drawn. */
+/** A longer list draws only the rows that are on the screen. */
 const SHORT_MAX = 150;
 
 /** Hidden songs are left out, unless the listener chose one. */

@@ -11,7 +11,7 @@ import { type Recognition, recognise, type Resident, residentsOf } from '../../.
 import type { BringChoices } from '../../settings/pending-migrations.ts';
 import type { NetworkData } from './stored-people.ts';
 
-/** One copied person, with their profile and name in the source (`from`) and in the target household (`to`). */
+/** A copied person, with their profile and name in the source (`from`) and in the target household (`to`). */
 export interface Arrival {
   readonly from: NamedProfile;
   readonly to: NamedProfile;

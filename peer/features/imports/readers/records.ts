@@ -66,7 +66,7 @@ export interface FormatRecord {
 
 /** An uploaded export. */
 export interface ExportFile {
-  /** Where it is on this computer for the moment. */
+  /** Its temporary path on this computer. */
   readonly path: string;
   /** Its original name. Some formats take a playlist's name from it. */
   readonly name: string;

@@ -28,7 +28,7 @@ export function namesOtherArtist({ entry, artist, guess }: Meaning, song: KnownS
   if (isUnknownArtist(guess.artist) || VARIOUS.has(keyOf(guess.artist))) return false;
   if (isSameArtist(artist, song.artist) || mentions(entry.path ?? '', song.artist)) return false;
   if (mentions(path, guess.artist) || (entry.durationMs && !entry.artist && hasLengthOf(entry, song))) return false;
-  // Where albums are not filed by artist, the folder above one may be called anything.
+  // If albums are not filed by artist, the folder above one may be called anything.
   const isFiledByArtist = partsOf(path)
     .slice(0, -2)
     .some((folder) => mentions(folder, song.artist));

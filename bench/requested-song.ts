@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Millis } from '../lib/time.ts';
-import { EIGHTH_COMMIT, programOfCommit, releasedMissing } from '../test/fixtures/released.ts';
+import { EIGHTH, releasedMissing, releasedProgram } from '../test/fixtures/released.ts';
 import { shareMissing } from '../test/lab/share.ts';
 import { type Album, WAITING, writeAlbums } from './requested-song/albums.ts';
 import {
@@ -56,7 +56,7 @@ const playVerdict = ({ album }: Search, ms: Millis): string => verdict(ms, PLAY_
 async function measure(setting: Setting): Promise<void> {
   const { folder, disk, music } = setting;
   const mpd = await measureMpdScan(join(folder, 'mpd'), { music: disk.path, files: music.paths.length });
-  const released = await scanWithSearches({ ...setting, program: programOfCommit(EIGHTH_COMMIT) }, BY_PATH);
+  const released = await scanWithSearches({ ...setting, program: releasedProgram(EIGHTH) }, BY_PATH);
   const byPath = await scanWithSearches(setting, BY_PATH);
   const byTags = await scanWithSearches(setting, [BY_TAGS]);
   const fromAfar = await searchFromSecondComputer(setting, FROM_AFAR);

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { Millis } from '../../lib/time.ts';
 import { findChromium } from '../../test/fixtures/chromium.ts';
-import { EIGHTH_COMMIT, programWithWebApp } from '../../test/fixtures/released.ts';
+import { EIGHTH, releasedProgramWithWebApp } from '../../test/fixtures/released.ts';
 import { startAvahi } from '../../test/lab/avahi.ts';
 import { openBrowser } from '../../test/lab/browser.ts';
 import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
@@ -152,7 +152,7 @@ function report(current: PlayingHouse, released: PlayingHouse): void {
 }
 
 export async function measurePlaying(durationMs: Millis): Promise<void> {
-  const program = programWithWebApp(EIGHTH_COMMIT);
+  const program = releasedProgramWithWebApp(EIGHTH);
   const endAt = Date.now() + durationMs;
   const houses = await Promise.all([
     PlayingHouse.open({ name: 'playing' }),

@@ -6,7 +6,7 @@ import { SkippingClock } from '../fixtures/clocks.ts';
 import { Listener } from '../fixtures/clients/listener.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT } from '../fixtures/released.ts';
+import { EIGHTH } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -62,15 +62,7 @@ appTest('a book keeps its speed after a failover', async (t, watch) => {
 });
 
 appTest('a book plays on at normal speed after a failover to release 0.8', async (t, watch) => {
-  const attic = await releasedComputer(
-    t,
-    EIGHTH_COMMIT,
-    await oneFileBook(t),
-    '--name',
-    'attic',
-    '--http',
-    '0.0.0.0:0',
-  );
+  const attic = await releasedComputer(t, EIGHTH, await oneFileBook(t), '--name', 'attic', '--http', '0.0.0.0:0');
   watch.expect(UNKNOWN_TO_OLDER);
   const { page, heard } = await failOver(t, watch, attic);
 

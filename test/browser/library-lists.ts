@@ -6,7 +6,7 @@ import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
 import { BANDS, recordShelf } from '../fixtures/music/record-shelf.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT } from '../fixtures/released.ts';
+import { EIGHTH } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
@@ -250,7 +250,7 @@ appTest('the library’s lists', async (t, watch) => {
 });
 
 appTest('after a failover to release 0.8, the lists work without the newer options', async (t, watch) => {
-  const attic = await releasedComputer(t, EIGHTH_COMMIT, FILES, '--name', 'attic', '--http', '0.0.0.0:0');
+  const attic = await releasedComputer(t, EIGHTH, FILES, '--name', 'attic', '--http', '0.0.0.0:0');
   const { peer, queueHas } = await startHall(t);
   watch.expect(/status of 40[04].*\/api\//);
   watch.expect(UNREACHABLE);

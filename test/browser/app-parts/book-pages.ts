@@ -7,7 +7,7 @@ import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
 import { MARKS } from '../../fixtures/music/chapters.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { navigateTo, Phone } from '../away-parts/phone.ts';
@@ -140,7 +140,7 @@ appTest('Albums and Artists leave books out, and list them after a failover to r
     ...(await partsOf({ album: 'Live', artist: 'Kit', genre: 'Folk', seconds: [3], frequency: 300 })),
   };
   // A computer that only listens on loopback takes no part in a failover.
-  const old = await releasedComputer(t, EIGHTH_COMMIT, files, '--http', '0.0.0.0:0');
+  const old = await releasedComputer(t, EIGHTH, files, '--http', '0.0.0.0:0');
   const where = await home(t);
   const peer = await settledPeer(t, where, { http: { port: 0 } });
   await eventually(async () => (await new Listener(peer.httpUrl, where).get('songs')).total, 3);

@@ -7,7 +7,7 @@ import { busyComputer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { home } from '../../fixtures/whole-peer.ts';
@@ -62,7 +62,7 @@ t.test('--album waits for all songs of a waiting album', async (t) => {
 });
 
 t.test('release 0.8, which lacks the routes, is searched as before', { skip: releasedMissing() }, async (t) => {
-  const old = await releasedComputer(t, EIGHTH_COMMIT, { 'Album/1.flac': song(1) });
+  const old = await releasedComputer(t, EIGHTH, { 'Album/1.flac': song(1) });
   await settled(old.api);
   const [{ title }] = (await old.api.get('search?q=')).songs;
 

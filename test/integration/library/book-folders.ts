@@ -13,7 +13,7 @@ import { MemoryFileStore } from '../../fixtures/file-store.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const part = (track: number): Buffer =>
@@ -57,7 +57,7 @@ t.test('an upgrade marks the books in a shared folder called Audiobooks, and has
 });
 
 t.test('a library of release 0.8 gains its books, and keeps its marks', { skip: releasedMissing() }, async (t) => {
-  const old = await releasedComputer(t, EIGHTH_COMMIT, { 'Audiobooks/1.flac': part(1), 'Audiobooks/2.flac': part(2) });
+  const old = await releasedComputer(t, EIGHTH, { 'Audiobooks/1.flac': part(1), 'Audiobooks/2.flac': part(2) });
   const songsIn = async (api: Listener): Promise<any[]> =>
     (await api.get('search?q=')).songs.toSorted((a: any, b: any) => a.track - b.track);
   const genresIn = async (api: Listener): Promise<string[]> => (await songsIn(api)).map(({ genre }) => genre.join());
@@ -73,7 +73,7 @@ t.test('a library of release 0.8 gains its books, and keeps its marks', { skip: 
   t.match(await songsIn(api), [{ id: first.id, albumId: first.albumId }, { id: second.id }]);
   t.strictSame((await api.get('stars/ids?profile=Anna')).songs, [first.id]);
 
-  const neighbour = await releasedComputer(t, EIGHTH_COMMIT, {});
+  const neighbour = await releasedComputer(t, EIGHTH, {});
   const firstGenres = async (): Promise<unknown> => (await genresIn(neighbour.api))[0];
   t.same(...(await eventually(firstGenres, 'Saga,Audiobook')), 'a computer of release 0.8 sees a book too');
 });

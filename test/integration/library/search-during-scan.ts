@@ -7,7 +7,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, programOfCommit, releasedMissing, startProgram } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
@@ -107,7 +107,7 @@ t.test("an 0.8 computer's scan is listed without its progress", { skip: released
   const { api } = await computer(t, 'hall');
   const old = await startProgram(
     t,
-    programOfCommit(EIGHTH_COMMIT),
+    releasedProgram(EIGHTH),
     [music, '--data', data, '--name', 'shed', ...network],
     env,
   );
@@ -131,7 +131,7 @@ t.test('searches and a restart halfway change no id, like or playlist', { skip: 
     playlist: (await api.get(`playlists/${playlist}`)).items.map(({ songId }: any) => songId),
   });
 
-  const old = await releasedComputer(t, EIGHTH_COMMIT, {});
+  const old = await releasedComputer(t, EIGHTH, {});
   const first = await scanning(t);
   await first.api.post('scans/first', { q: 'sugarcane' });
   const playlist = await keep(first.api);

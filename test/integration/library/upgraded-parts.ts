@@ -8,7 +8,7 @@ import { computer } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const BOOKS = { ...equalParts(), ...unorderedParts() };
@@ -67,8 +67,8 @@ async function userDataOf(api: Listener, playlist: string) {
 }
 
 t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releasedMissing() }, async (t) => {
-  const old = await releasedComputer(t, EIGHTH_COMMIT, await filesOf(...Object.values(BOOKS), ...OTHERS));
-  const staying = await releasedComputer(t, EIGHTH_COMMIT, await filesOf(BOOKS['Tale']!, BOOKS['Dome']!));
+  const old = await releasedComputer(t, EIGHTH, await filesOf(...Object.values(BOOKS), ...OTHERS));
+  const staying = await releasedComputer(t, EIGHTH, await filesOf(BOOKS['Tale']!, BOOKS['Dome']!));
   await settled(old.api, staying.api);
 
   const tide = await songIdsIn(old.music, BOOKS['The Long Tide']!);

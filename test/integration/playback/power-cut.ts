@@ -13,7 +13,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { EIGHTH_COMMIT, programOfCommit, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { home, networkOf, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -53,7 +53,7 @@ t.test('the speed lapses when release 0.8 changes the queue', { skip: mpvMissing
   const kitchen = await PlaybackProgram.start(t, { ...shared, name: 'kitchen' });
   const speaker = await kitchen.speaker();
   const mpv = await kitchen.observeMpv();
-  const attic = await PlaybackProgram.start(t, { ...shared, name: 'attic', program: programOfCommit(EIGHTH_COMMIT) });
+  const attic = await PlaybackProgram.start(t, { ...shared, name: 'attic', program: releasedProgram(EIGHTH) });
 
   await kitchen.update({ songs: await kitchen.songs(), playing: true, devices: [speaker], speed: 1.5 });
   await until('mpv plays faster', SOON_MS, () => mpv.isPlaying && mpv.speed === 1.5, Boolean);

@@ -38,6 +38,8 @@ const TITLES = [
   'Narrows',
   'Oar',
   'Pier',
+  'Quay',
+  'Rudder',
 ];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;

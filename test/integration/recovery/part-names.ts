@@ -10,7 +10,7 @@ import { type Computer, computer, hashesIn, protectedSongs } from '../../fixture
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { ALL_FILES, BOOKS, ordersOn, RIGHT_ORDERS } from '../../fixtures/music/named-parts.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const SONGS = Object.keys(ALL_FILES).length;
@@ -62,8 +62,8 @@ t.test('restored books keep their order, and get the same names when they are re
 t.test('after an upgrade from 0.8, nothing is written twice or renamed', { skip: releasedMissing() }, async (t) => {
   const files = { ...BOOKS.Tale, ...BOOKS.Shore, ...BOOKS.Saga, ...BOOKS.Dome };
   const songs = Object.keys(files).length;
-  const oldAttic = await releasedComputer(t, EIGHTH_COMMIT, files);
-  const oldHall = await releasedComputer(t, EIGHTH_COMMIT, {});
+  const oldAttic = await releasedComputer(t, EIGHTH, files);
+  const oldHall = await releasedComputer(t, EIGHTH, {});
   const { music: disk } = await home(t);
   const to = join(dirname(oldHall.music), 'restored');
 

@@ -10,7 +10,7 @@ import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const PASSWORD = 'seven red boats';
@@ -93,7 +93,7 @@ t.test('release 0.8 hides what is finished, and passes it on', { skip: releasedM
     const peer = await settledPeer(t, where, { network: networkOf(t) });
     return { peer, where, api: new Listener(peer.httpUrl, where) };
   };
-  const [old, first] = await Promise.all([releasedComputer(t, EIGHTH_COMMIT, { 'tide.flac': BOOK }), start()]);
+  const [old, first] = await Promise.all([releasedComputer(t, EIGHTH, { 'tide.flac': BOOK }), start()]);
   const song = (await first.api.album('Tide', 1))[0]?.id;
   await first.api.act('bookmarks', { places: [{ song, positionMs: 0, isFinished: true }] });
   await first.api.act('stars', { songs: [song], starred: true });

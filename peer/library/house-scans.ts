@@ -20,7 +20,7 @@ const REQUESTS = {
   /** Scans the files that match a search next. Responds with their songs once the awaited ones are read. */
   'scan-first': {
     audience: 'house',
-    since: 'next',
+    since: '0.9.0',
     timeoutMs: SCAN_WAIT_MS + 1_000,
     params: codec.tuple({ words: codec.text(QUERY_CHARACTERS_MAX), wait: codec.oneOf(SCAN_WAITS) }),
     value: codec.list(codec.binaryId<SongId>()),

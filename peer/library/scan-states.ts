@@ -46,7 +46,7 @@ const progressField: codec.Codec<ScanState['progress']> = {
 export const SCAN_STATE = {
   'scan-state': {
     audience: 'house',
-    since: 'next',
+    since: '0.9.0',
     timeoutMs: 2_000,
     params: codec.nothing,
     value: codec.tuple({

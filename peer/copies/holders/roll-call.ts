@@ -22,7 +22,7 @@ export interface DiskCheck {
 const ROLL_CALL_REQUESTS = {
   'roll-call': {
     audience: 'connected',
-    since: 'next',
+    since: '0.9.0',
     timeoutMs: 5_000,
     params: codec.nothing,
     value: codec.tuple<DiskCheck>({

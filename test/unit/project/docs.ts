@@ -164,8 +164,9 @@ t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async 
   t.strictSame(documented.sort(), folders.sort());
 });
 
-t.test('`npm run bench` runs every benchmark that RESULTS.md names', async (t) => {
-  const named = [...read('bench/RESULTS.md').matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
+t.test('`npm run bench` runs every benchmark that RESULTS.md or TESTING.md names', async (t) => {
+  const pages = read('bench/RESULTS.md') + read('docs/internals/TESTING.md');
+  const named = [...pages.matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
   t.ok(named.length > 10);
   t.strictSame(named.filter((path) => !read('scripts/bench.mjs').includes(`'${path}',`)), []);
 });

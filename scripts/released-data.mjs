@@ -21,6 +21,7 @@ import {
   RELEASES,
   releasedProgram,
   SECOND,
+  SEVENTH,
   SIXTH,
   startProgram,
   THIRD,
@@ -56,6 +57,7 @@ const hasFormat4 = hasFormat3 && release !== THIRD;
 const hasFormat5 = hasFormat4 && release !== FOURTH;
 const hasFormat6 = hasFormat5 && release !== FIFTH;
 const hasFormat7 = hasFormat6 && release !== SIXTH;
+const hasFormat8 = hasFormat7 && release !== SEVENTH;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = [
@@ -211,6 +213,7 @@ if (hasFormat4) await addFormat4Data(closed);
 if (hasFormat5) await addFormat5Data(closed);
 if (hasFormat6) await addFormat6Data(closed);
 if (hasFormat7) await addFormat7Data(closed);
+if (hasFormat8) await addFormat8Data(closed);
 if (hasFormat4) await addFullCopy(closed);
 if (hasFormat3) await saveBackup(closed);
 await closed.stop();
@@ -347,6 +350,13 @@ async function addFormat7Data({ ask }) {
   const profile = 'Johanna';
   const { id } = await ask('folders/playlist', { profile, path: musicOf('attic'), follow: true });
   run('playlist', 'visibility', id, 'private', '--profile', profile);
+}
+
+/** Johanna moves the last song of a private playlist to the top. */
+async function addFormat8Data({ ask }) {
+  const playlist = { profile: 'Johanna', name: 'Commute', visibility: 'private' };
+  const { id, items } = await ask('playlists', { ...playlist, songs: songs('Blue Hour', 'Low Tide', 'Night Bus') });
+  await ask(`playlists/${id}/move`, { item: items[2], to: 0 });
 }
 
 async function addFullCopy({ ask }) {

@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
+import type { LogJson } from '../../../lib/api/log.ts';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
@@ -25,6 +26,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import {
+  EIGHTH,
   FIFTH,
   FIRST,
   FOURTH,
@@ -49,7 +51,9 @@ const ORIGIN = '/mnt/released-data';
 /** No interface has this name: another run of this test has the same identity, and the two must not meet. */
 const ALONE = { network: 'house', interfaces: ['none'] };
 
-const hasFormat4 = (release: Release): boolean => RELEASES.indexOf(release) >= RELEASES.indexOf(FOURTH);
+const LATEST = RELEASES.at(-1) as Release;
+const releasesFrom = (first: Release): readonly Release[] => RELEASES.slice(RELEASES.indexOf(first));
+const hasFormat4 = (release: Release): boolean => releasesFrom(FOURTH).includes(release);
 
 /** What people made in each network. Nora also deleted a playlist, and took back a song of another, a star and a rating. */
 const OPEN_NETWORK = {
@@ -235,6 +239,7 @@ for (const [release, folder] of [
   [FIFTH, 'killed'],
   [SIXTH, 'killed'],
   [SEVENTH, 'killed'],
+  [EIGHTH, 'killed'],
 ] as const) {
   t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, release, folder);
@@ -349,7 +354,12 @@ async function checkHiddenPlaylist(t: Test, peer: Peer, api: Listener): Promise<
   );
 }
 
-for (const release of [THIRD, FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
+/** Johanna moved the last song to the top. */
+async function checkMovedOrder(t: Test, peer: Peer): Promise<void> {
+  t.equal((await shownBy(peer))["Johanna's playlist Commute"], 'Night Bus, Blue Hour, Low Tide', 'the order is kept');
+}
+
+for (const release of releasesFrom(THIRD)) {
   t.test(
     `${release}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
     async (t) => {
@@ -410,15 +420,16 @@ for (const release of [THIRD, FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
     );
     await checkPrivacy(t, peer, { Nora: password, Theo: password });
     if (hasFormat4(release)) await checkJohanna(t, peer, api);
-    if (release === SIXTH || release === SEVENTH) await checkWishlist(t, api);
-    if (release === SEVENTH) {
+    if (releasesFrom(SIXTH).includes(release)) await checkWishlist(t, api);
+    if (releasesFrom(SEVENTH).includes(release)) {
       await checkDismissedArtist(t, api);
       await checkHiddenPlaylist(t, peer, api);
     }
+    if (releasesFrom(EIGHTH).includes(release)) await checkMovedOrder(t, peer);
   });
 }
 
-for (const release of [FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
+for (const release of releasesFrom(FOURTH)) {
   t.test(
     `${release}: a station, an alarm, a rename, scrobbling, the inbox and the full copy keep working`,
     async (t) => {
@@ -481,83 +492,107 @@ for (const release of [FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
   });
 }
 
-t.test(`${FIFTH}: an invitation, a followed playlist, a hidden genre and loudness are kept`, async (t) => {
-  const root = await copyOf(t, FIFTH);
-  const { invitation, trackLoudness } = JSON.parse(await readFile(join(root, 'answers.json'), 'utf8'));
-  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
-  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(FIFTH) });
-  const api = new Listener(peer.httpUrl, folders);
-  await settled(peer);
+// The data that a format added is checked in the release that introduced it, and in the latest one.
+for (const release of [FIFTH, LATEST] as const) {
+  t.test(`${release}: an invitation, a followed playlist, a hidden genre and loudness are kept`, async (t) => {
+    const root = await copyOf(t, release);
+    const { invitation, trackLoudness } = JSON.parse(await readFile(join(root, 'answers.json'), 'utf8'));
+    const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+    const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(release) });
+    const api = new Listener(peer.httpUrl, folders);
+    await settled(peer);
 
-  t.equal((await shownBy(peer))["Johanna's playlist Walks"], 'Night Bus, Low Tide');
-  t.hasStrict((await api.get('hidden?profile=Johanna')).hidden, [{ what: 'genre', name: 'Folk' }]);
-  const [song] = (await api.get('search?q=Low+Tide')).songs;
-  t.equal(song.trackLoudness.peak, trackLoudness.peak);
-  t.equal(
-    Math.round(trackLoudness.gainDb - song.trackLoudness.gainDb),
-    3,
-    'mono now counts as heard from two speakers',
-  );
-  const password = 'two yellow sails';
-  await new Browser(peer.httpUrl).ask('/api/invitations/accept', { secret: invitation, password });
-  t.equal(await new Browser(peer.httpUrl).logIn('Lena', password), 200);
-});
+    t.equal((await shownBy(peer))["Johanna's playlist Walks"], 'Night Bus, Low Tide');
+    t.hasStrict((await api.get('hidden?profile=Johanna')).hidden, [{ what: 'genre', name: 'Folk' }]);
+    const [song] = (await api.get('search?q=Low+Tide')).songs;
+    t.equal(song.trackLoudness.peak, trackLoudness.peak);
+    t.equal(
+      Math.round(trackLoudness.gainDb - song.trackLoudness.gainDb),
+      release === FIFTH ? 3 : 0,
+      'mono counts as heard from two speakers',
+    );
+    const password = 'two yellow sails';
+    await new Browser(peer.httpUrl).ask('/api/invitations/accept', { secret: invitation, password });
+    t.equal(await new Browser(peer.httpUrl).logIn('Lena', password), 200);
+  });
+}
 
-t.test(`${SIXTH}: the wishlist, plays of missing songs, chapters and lookups are kept`, async (t) => {
-  // These stand-ins know no music, so the cover and the lyrics can only come from the stored data.
-  const services = await lookupServices();
-  t.teardown(services.close);
-  Object.assign(process.env, services.env);
-  const root = await copyOf(t, SIXTH);
-  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
-  const shared = [folders.music, join(root, 'music', 'inbox')];
-  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(SIXTH), folders: shared });
-  const api = new Listener(peer.httpUrl, folders);
-  await settled(peer);
+for (const release of [SIXTH, LATEST] as const) {
+  t.test(`${release}: the wishlist, plays of missing songs, chapters and lookups are kept`, async (t) => {
+    // These stand-ins know no music, so the cover and the lyrics can only come from the stored data.
+    const services = await lookupServices();
+    t.teardown(services.close);
+    Object.assign(process.env, services.env);
+    const root = await copyOf(t, release);
+    const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+    const shared = [folders.music, join(root, 'music', 'inbox')];
+    const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(release), folders: shared });
+    const api = new Listener(peer.httpUrl, folders);
+    await settled(peer);
 
-  await checkWishlist(t, api);
-  const tags = { title: 'Pier', artist: 'Ida Wren', album: 'Tides' };
-  await writeFile(join(folders.music, 'Pier.flac'), flac({ tags }));
-  await peer.core.folders.rescan();
-  const plays = async () => (await shownBy(peer))["Theo's plays"]?.split(', ').sort();
-  t.strictSame(...(await eventually(plays, ['Night Bus 2', 'Pier 2'])), 'a new song gets its imported plays');
+    await checkWishlist(t, api);
+    const tags = { title: 'Pier', artist: 'Ida Wren', album: 'Tides' };
+    await writeFile(join(folders.music, 'Pier.flac'), flac({ tags }));
+    await peer.core.folders.rescan();
+    const plays = async () => (await shownBy(peer))["Theo's plays"]?.split(', ').sort();
+    t.strictSame(...(await eventually(plays, ['Night Bus 2', 'Pier 2'])), 'a new song gets its imported plays');
 
-  await api.post('network/set', { lookup: true });
-  const [{ id, cover }] = (await api.get('search?q=Postcard')).songs;
-  t.hasStrict((await api.get(`songs/${id}`)).chapters, [{ title: 'Ebb' }, { title: 'Flow', startMs: 1_000 }]);
-  t.match(JSON.stringify(await api.post(`songs/${id}/lyrics/lookup`, {})), /Dear Jo/);
-  const headers = { authorization: `Bearer ${peer.core.token}` };
-  t.match((await fetch(`${peer.httpUrl}/api/covers/${cover}`, { headers })).headers.get('content-type'), /^image/);
-});
+    await api.post('network/set', { lookup: true });
+    const [{ id, cover }] = (await api.get('search?q=Postcard')).songs;
+    t.hasStrict((await api.get(`songs/${id}`)).chapters, [{ title: 'Ebb' }, { title: 'Flow', startMs: 1_000 }]);
+    t.match(JSON.stringify(await api.post(`songs/${id}/lyrics/lookup`, {})), /Dear Jo/);
+    const headers = { authorization: `Bearer ${peer.core.token}` };
+    t.match((await fetch(`${peer.httpUrl}/api/covers/${cover}`, { headers })).headers.get('content-type'), /^image/);
+  });
+}
 
-t.test(`${SEVENTH}: a hidden computer and playlist, a dismissed artist and a followed folder are kept`, async (t) => {
-  const root = await copyOf(t, SEVENTH);
-  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
-  const shared = [folders.music, join(root, 'music', 'inbox')];
-  const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(SEVENTH), folders: shared });
-  const api = new Listener(peer.httpUrl, folders);
-  await settled(peer);
+for (const release of [SEVENTH, LATEST] as const) {
+  t.test(`${release}: a hidden computer and playlist, a dismissed artist and a followed folder are kept`, async (t) => {
+    const root = await copyOf(t, release);
+    const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+    const shared = [folders.music, join(root, 'music', 'inbox')];
+    const peer = await settledPeer(t, folders, { ...ALONE, clock: await clockOf(release), folders: shared });
+    const api = new Listener(peer.httpUrl, folders);
+    await settled(peer);
 
-  t.strictSame(
-    await hiddenBy(peer, api, 'Theo'),
-    { hidden: ['computer attic'], notShuffled: ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus', 'Postcard'] },
-    'the computer stays hidden',
-  );
-  await checkHiddenPlaylist(t, peer, api);
-  await checkDismissedArtist(t, api);
+    t.strictSame(
+      await hiddenBy(peer, api, 'Theo'),
+      { hidden: ['computer attic'], notShuffled: ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus', 'Postcard'] },
+      'the computer stays hidden',
+    );
+    await checkHiddenPlaylist(t, peer, api);
+    await checkDismissedArtist(t, api);
 
-  const listed = async () => (await api.get('playlists')).find(({ name }: { name: string }) => name === 'attic');
-  const songs = async () => (await playlistsOn(api)).find((playlist) => playlist.startsWith('attic'));
-  const before = 'attic (follows): Blue Hour Lantern Street Low Tide Night Bus';
-  t.hasStrict(await listed(), { followsFolder: true, visibility: 'private' }, 'the playlist follows a folder');
-  t.equal(await songs(), before, 'and has its songs');
+    const listed = async () => (await api.get('playlists')).find(({ name }: { name: string }) => name === 'attic');
+    const songs = async () => (await playlistsOn(api)).find((playlist) => playlist.startsWith('attic'));
+    const before = 'attic (follows): Blue Hour Lantern Street Low Tide Night Bus';
+    t.hasStrict(await listed(), { followsFolder: true, visibility: 'private' }, 'the playlist follows a folder');
+    t.equal(await songs(), before, 'and has its songs');
 
-  // The folder's original path doesn't exist here. A folder with its songs only replaces it if it appears later.
-  await eventually(async () => (await listed()).fileProblem, 'missing');
-  const aside = join(root, 'aside');
-  await cp(folders.music, aside, { recursive: true });
-  await writeFile(join(aside, 'Pier.flac'), flac({ tags: { title: 'Pier' } }));
-  await rename(aside, join(folders.music, 'attic'));
-  await peer.core.folders.rescan();
-  t.strictSame(...(await eventually(songs, `${before} Pier`)), 'it finds the moved folder, and gets its new song');
+    // The folder's original path doesn't exist here. A folder with its songs only replaces it if it appears later.
+    await eventually(async () => (await listed()).fileProblem, 'missing');
+    const aside = join(root, 'aside');
+    await cp(folders.music, aside, { recursive: true });
+    await writeFile(join(aside, 'Pier.flac'), flac({ tags: { title: 'Pier' } }));
+    await rename(aside, join(folders.music, 'attic'));
+    await peer.core.folders.rescan();
+    t.strictSame(...(await eventually(songs, `${before} Pier`)), 'it finds the moved folder, and gets its new song');
+  });
+}
+
+t.test(`${EIGHTH}: a moved playlist entry keeps its place, and the log still shows it as moved`, async (t) => {
+  const music = join(FIXTURE, EIGHTH, 'music', 'attic');
+  const peer = await open(t, EIGHTH, 'attic', { music });
+  const api = new Listener(peer.httpUrl, { music, data: join(FIXTURE, EIGHTH, 'attic') });
+  await checkMovedOrder(t, peer);
+
+  const { id } = (await api.get('playlists')).find(({ name }: { name: string }) => name === 'Commute');
+  const { events }: LogJson = await api.get('log?last=1000&kinds=item');
+  const titles = new Map<unknown, string>((await songsOf(peer)).map(({ id, title }) => [id, title]));
+  const entries = events.filter((event) => event['playlist'] === id);
+  t.strictSame(entries.map((event) => `${event.moved ? 'moved' : 'added'} ${titles.get(event['song'])}`).sort(), [
+    'added Blue Hour',
+    'added Low Tide',
+    'moved Night Bus',
+  ]);
 });

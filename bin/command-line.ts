@@ -17,9 +17,15 @@ import { declarePlaylists } from './command-groups/playlists.ts';
 import { declareService } from './command-groups/service.ts';
 import { examples } from './command-groups/shared.ts';
 import { declareHelp, HELP_LAYOUT } from './help.ts';
+import { dataFolder } from './options/data-folder.ts';
 import { checkNpmStart } from './options/npm-start.ts';
-import { version } from './program.ts';
+import { setAdvisedDataFolder, version } from './program.ts';
 import { wrongUsage } from './wrong-usage.ts';
+
+/** Advice repeats `--data`, or it would reach another peer. A folder from the environment needs no repeating. */
+function adviseGivenDataFolder(program: Command): void {
+  setAdvisedDataFolder(program.getOptionValueSource('data') === 'cli' ? dataFolder(program.opts()) : undefined);
+}
 
 export function createCommandLine(): Command {
   const program = new Command('spotify-peer')
@@ -29,6 +35,7 @@ export function createCommandLine(): Command {
     .exitOverride()
     .configureHelp(HELP_LAYOUT)
     .hook('preAction', checkNpmStart)
+    .hook('preAction', adviseGivenDataFolder)
     .addOption(new Option('--data <dir>', 'Data folder for this computer').env('SPOTIFY_PEER_DATA'))
     .option('--debug', 'Show stack traces for errors');
 

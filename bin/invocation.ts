@@ -1,6 +1,7 @@
 // Works out how the user runs this program, so that printed hints can be typed exactly as shown.
 import { accessSync, constants, realpathSync } from 'node:fs';
 import { join, posix, win32 } from 'node:path';
+import { quoted } from './output/text.ts';
 
 const NAME = 'spotify-peer';
 
@@ -55,6 +56,9 @@ function quoteForShell(path: string, home?: string): string {
 function quoteForWindows(path: string): string {
   return /^[\p{L}\p{N}_.:\\-]+$/u.test(path) ? path : `cmd /c call "${path}"`;
 }
+
+export const dataOption = (folder: string, platform: NodeJS.Platform): string =>
+  `--data ${platform === 'win32' ? quoted(folder, platform) : quoteForShell(folder)}`;
 
 function downloadInvocation(installation: Installation): Invocation {
   const isWindows = installation.platform === 'win32';

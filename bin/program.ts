@@ -2,7 +2,8 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { invocationOf } from './invocation.ts';
+import { completeAdvice } from '../lib/system/command.ts';
+import { dataOption, invocationOf } from './invocation.ts';
 
 /** `npm run package` sets `isDownload` in the package.json that it ships. */
 const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
@@ -11,7 +12,8 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
   readonly isDownload?: boolean;
 };
 
-export const { program, inFolder, isClone, startLine } = invocationOf({
+/** `plainProgram` names no data folder. It is for help and its examples. */
+export const { program: plainProgram, inFolder, isClone, startLine } = invocationOf({
   platform: process.platform,
   script: realpathSync(fileURLToPath(new URL('./spotify-peer.js', import.meta.url))),
   home: process.env.HOME,
@@ -20,9 +22,17 @@ export const { program, inFolder, isClone, startLine } = invocationOf({
   container: process.env.SPOTIFY_PEER_CONTAINER,
 });
 
-/** A peer leaves the program's folder out of its hints. This puts it back, for this computer's terminal. */
-export const withFullCommand = (text: string): string =>
-  text.replace(/(?<=: |  |[`"])(?:node )?[\w./\\-]+(?= )/g, (word) => (word === inFolder ? program : word));
+/** The start of a command for this computer, with `--data` if that was given. It changes when a command begins, so
+ *  don't keep it in a module's constant. For another computer, use `runOn` of lib/system/command.ts. */
+export let program: string = plainProgram;
+
+/** @param folder the absolute path of the folder that `--data` named, if it was given */
+export function setAdvisedDataFolder(folder: string | undefined): void {
+  program = folder === undefined ? plainProgram : `${plainProgram} ${dataOption(folder, process.platform)}`;
+}
+
+/** A peer leaves the program's folder and `--data` out of its advice. This puts them back, for the terminal. */
+export const withFullCommand = (text: string): string => completeAdvice(text, program);
 
 export const { version, homepage } = manifest;
 

@@ -7,7 +7,7 @@ import { endIfBlocked } from './end-process.ts';
 import { FAILED, fail, USAGE } from './exit.ts';
 import { checkQuotes } from './options/windows-quotes.ts';
 import { wrapOutput } from './output/wrap.ts';
-import { program as name } from './program.ts';
+import { plainProgram } from './program.ts';
 
 // A reader such as `head` closes the pipe when it has seen enough.
 process.stdout.on('error', (error) => process.exit(codeOf(error) === 'EPIPE' ? 0 : FAILED));
@@ -15,7 +15,7 @@ process.stdout.on('error', (error) => process.exit(codeOf(error) === 'EPIPE' ? 0
 // Programs read JSON through terminals too, as with `docker exec -it`.
 if (!process.argv.includes('--json')) for (const stream of [process.stdout, process.stderr]) wrapOutput(stream);
 
-setCommand(name);
+setCommand(plainProgram);
 const program = createCommandLine();
 /** Set after a failure. A process that goes on to other commands has to clear it. */
 export let deadline: NodeJS.Timeout | undefined;

@@ -38,31 +38,32 @@ function declareLikesAndRatings(program: Command): void {
   const all = allOptions(program);
 
   program
-    .command('star')
-    .alias('like')
+    .command('like')
+    .alias('star')
     .description('Like a song')
     .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('star please hold'))
+    .addHelpText('after', examples('like please hold'))
     .action(async (words, options) => (await import('../commands/marks.ts')).star(words, all(options)));
 
   program
-    .command('unstar')
-    .alias('unlike')
+    .command('unlike')
+    .alias('unstar')
     .description('Unlike a song')
     .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('unstar please hold'))
+    .addHelpText('after', examples('unlike please hold'))
     .action(async (words, options) => (await import('../commands/marks.ts')).unstar(words, all(options)));
 
   program
-    .command('stars')
+    .command('likes')
+    .alias('stars')
     .description('List your liked songs, most recent first')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('stars'))
+    .addHelpText('after', examples('likes'))
     .action(async (options) => (await import('../commands/marks.ts')).stars(all(options)));
 
   program

@@ -9,7 +9,7 @@ import { Client } from '../client.ts';
 import { agrees, askYesOrNo, confirm } from '../confirm.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { ADD_DISK, backupDiskLines, onlyThereText, runOn } from '../output/backup-disks.ts';
+import { addDiskAdvice, backupDiskLines, onlyThereText, runOn } from '../output/backup-disks.ts';
 import { otherFilesLines } from '../output/other-files.ts';
 import { print } from '../output/print.ts';
 import { missingText } from '../output/restore-offers.ts';
@@ -45,7 +45,7 @@ export async function list(options: Options): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const disks = await fetchDisks(client);
   if (options.json) return print(JSON.stringify(disks));
-  if (disks.length === 0) return print(`There is no backup disk yet. ${ADD_DISK}`);
+  if (disks.length === 0) return print(`There is no backup disk yet. ${addDiskAdvice()}`);
   await printDisks(client, disks);
 }
 

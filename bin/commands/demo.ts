@@ -14,7 +14,7 @@ import { type DemoEvent, failoverText } from '../demo/failover.ts';
 import { seedUserData, PEOPLE } from '../demo/people.ts';
 import { DemoPower } from '../demo/power.ts';
 import { writeMusic } from '../demo/write-music.ts';
-import { program } from '../program.ts';
+import { plainProgram } from '../program.ts';
 import { clockText } from '../monitor/entry-text.ts';
 import { progressLine } from '../output/progress-line.ts';
 import { plural, quoted } from '../output/text.ts';
@@ -68,7 +68,7 @@ export async function demo(): Promise<void> {
     const { http } = computers.find(({ id }) => id === coordinator?.id) ?? first;
     // The commands use a computer that stays on during that power cut.
     const { data } = computers.find(({ id }) => id !== coordinator?.id) ?? first;
-    const command = `${program} --data ${quoted(data)}`;
+    const command = `${plainProgram} --data ${quoted(data)}`;
     print(
       `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n` +
         `No computer has the gateway role, because the demo leaves port ${HTTP_PORT_DEFAULT} free.\n\n` +

@@ -37,7 +37,7 @@ function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): s
   ];
 }
 
-const SCANNING = `New songs appear as they are scanned; to see the progress, run: ${program} status`;
+const scanningText = (): string => `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
 export async function list(options: FolderOptions): Promise<void> {
   const folders = await (await Client.local(dataFolder(options))).api('GET /api/folders');
@@ -55,7 +55,7 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
 
   const folders = await client.api('POST /api/folders/add', { body });
   if (options.json) return print(JSON.stringify(folders));
-  print(`Added ${printable(label)}. ${SCANNING}`);
+  print(`Added ${printable(label)}. ${scanningText()}`);
   if (folders.at(-1)?.isInBackup) print("This folder is inside a backup, which isn't updated while you share it.");
 }
 
@@ -77,7 +77,7 @@ export async function remove(typed: string, options: FolderOptions): Promise<voi
 export async function rescan(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   await client.api('POST /api/folders/rescan');
-  print(`Checked the music folders. ${SCANNING}`);
+  print(`Checked the music folders. ${scanningText()}`);
 }
 
 /** Stops sharing the held songs: those that match an ignore file, but stay shared until the user confirms that. */

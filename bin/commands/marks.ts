@@ -35,7 +35,7 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
   if (gone.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${program} stars`),
+      printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${program} likes`),
     );
   }
 
@@ -49,7 +49,7 @@ export async function stars(options: ProfileOptions): Promise<void> {
   const all = await readStars(await Client.any(dataFolder(options)), profile);
   if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
-    process.stdout.write(`${profile} has no liked songs yet. To like one, run: ${program} star SONG\n`);
+    process.stdout.write(`${profile} has no liked songs yet. To like one, run: ${program} like SONG\n`);
   else process.stdout.write(`${starTable(all, lookOf(process.stdout))}\n`);
 }
 

@@ -10,7 +10,7 @@ import { followMovedProfile } from '../options/network-profiles.ts';
 import { profileOf } from '../options/profile.ts';
 import { exposureNotices } from '../output/exposure.ts';
 import { hasRoomForQrCode } from '../output/qr-code.ts';
-import { RESTORE_COPIES } from '../output/recovery.ts';
+import { restoreCopiesCommand } from '../output/recovery.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
@@ -158,12 +158,12 @@ const loggedOutLine = (before: NetworkJson, after: NetworkJson): string =>
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>
   (came ? `Copied ${userDataCountsText(came)} from the previous house\n` : '') +
-  (songsCame ? `Brought ${plural(songsCame, 'song')} with no original file. To turn them into files, run: ${RESTORE_COPIES}\n` : '');
+  (songsCame ? `Brought ${plural(songsCame, 'song')} with no original file. To turn them into files, run: ${restoreCopiesCommand()}\n` : '');
 
 const songsStayedLine = ({ songsStayed }: NetworkJson): string =>
   songsStayed
     ? `Copies of ${plural(songsStayed, 'song')} with no original file stay on this computer, unshared.\n` +
-      `To share them here, run: ${program} house join --bring\nTo turn them into files, run: ${RESTORE_COPIES}\n`
+      `To share them here, run: ${program} house join --bring\nTo turn them into files, run: ${restoreCopiesCommand()}\n`
     : '';
 
 const stayedLine = (network: NetworkJson): string => userDataStayedLine(network) + songsStayedLine(network);

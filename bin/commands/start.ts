@@ -14,8 +14,8 @@ import { connectToDemo } from '../demo/channel.ts';
 import { endProcess, stopBackgroundCompilers } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
-import { STILL_LEAVING } from '../output/leaving.ts';
-import { homepage, inFolder, program, useIncludedTools, version } from '../program.ts';
+import { stillLeavingText } from '../output/leaving.ts';
+import { homepage, inFolder, plainProgram, useIncludedTools, version } from '../program.ts';
 import { startAtLogin } from '../service/start-at-login.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
@@ -34,7 +34,7 @@ const WARM_UP_MS = 3_000;
 /** @param saveCode is called once, when the code that a start needs has been compiled */
 export async function start(folders: readonly string[], options: StartOptions, saveCode?: () => void): Promise<void> {
   // Anyone on the network can read these hints, and a full path often contains the user's name.
-  setCommand(inFolder ?? program, program);
+  setCommand(inFolder ?? plainProgram, plainProgram);
   useIncludedTools();
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.
@@ -71,7 +71,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   onStopSignal(onStopRequest);
   console.ready(peer);
   for (const what of peer.plan.warnings) log('trouble', { what });
-  if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: STILL_LEAVING });
+  if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: stillLeavingText() });
   void Promise.race([pause(WARM_UP_MS), stopRequested])
     .then(saveCode)
     .finally(stopBackgroundCompilers)

@@ -1,6 +1,6 @@
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { APPLY_IGNORE, heldSongsIn, SHARE_LEFT_OUT } from '../output/left-out.ts';
+import { applyIgnoreAdvice, heldSongsIn, shareLeftOutAdvice } from '../output/left-out.ts';
 import { fetchReport, problemLines } from '../output/problems.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
@@ -26,8 +26,8 @@ export async function status({ files, otherFiles, json, ...options }: StatusOpti
     const lines = json ? [JSON.stringify(problems)] : problems.map(({ path, reason }) => printable(`${path}: ${reason}`));
     // Older releases have no list of folders.
     const folders = json ? [] : await client.api('GET /api/folders').catch(() => []);
-    if (folders.some(({ leftOut }) => leftOut?.length)) lines.push('', SHARE_LEFT_OUT);
-    if (heldSongsIn(folders) > 0) lines.push('', APPLY_IGNORE);
+    if (folders.some(({ leftOut }) => leftOut?.length)) lines.push('', shareLeftOutAdvice());
+    if (heldSongsIn(folders) > 0) lines.push('', applyIgnoreAdvice());
     process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'All music files on this computer can be shared\n');
     return;
   }

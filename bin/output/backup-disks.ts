@@ -16,7 +16,7 @@ interface View {
 
 const SAME_DISK =
   "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
-export const ADD_DISK = `To add a backup disk: ${program} backup-disk add DIR`;
+export const addDiskAdvice = (): string => `To add a backup disk: ${program} backup-disk add DIR`;
 
 /** Advice for another computer uses a command's earlier spelling, because that computer may run an older release. */
 const DISK_COMMANDS = {

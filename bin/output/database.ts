@@ -7,7 +7,7 @@ import { printable, quoted } from './text.ts';
 const CHECK_PRIVACY =
   'A playlist or listening history that was made private may be shared again. Check those settings, because a backup ' +
   'only has the privacy changes that were made before it was saved.';
-const NO_BACKUP = `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
+const noBackupText = (): string => `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
 
 function lossHeading(noticedAtMs: number): string {
   const day = new Date(noticedAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' });
@@ -20,7 +20,7 @@ export const lossLines = ({ noticedAtMs, backup }: { noticedAtMs: number; backup
   'If you have other computers, they send back the changes that had reached them.',
   CHECK_PRIVACY,
   backup === null
-    ? NO_BACKUP
+    ? noBackupText()
     : `To add what the last daily backup has, run: ${program} restore --backup ${printable(quoted(backup))}`,
 ];
 
@@ -35,7 +35,7 @@ function otherComputersLines({ members }: Pick<StatusJson, 'members'>): string[]
 export function lossStatusLines({ noticedAtMs, backup }: Problem<'database-loss'>, status: StatusJson): string[] {
   const restore =
     backup === null
-      ? NO_BACKUP
+      ? noBackupText()
       : `To add what the daily backup ${printable(backup)} has, find its path with \`${program} backup\`, and run: ` +
         `${program} restore --backup PATH`;
   return [lossHeading(noticedAtMs), ...otherComputersLines(status), CHECK_PRIVACY, restore];

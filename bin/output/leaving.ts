@@ -4,10 +4,10 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
 import { doneText } from './copies.ts';
-import { RESTORE_COPIES } from './recovery.ts';
+import { restoreCopiesCommand } from './recovery.ts';
 import { plural, printable } from './text.ts';
 
-export const STILL_LEAVING = `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
+export const stillLeavingText = (): string => `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
 
 export const NOT_HANDED_OVER =
   "The disk that holds this computer's copies is disconnected, and may have the last copies of some songs. " +
@@ -19,13 +19,13 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
   return [
     songs > 0 &&
       `The other computers keep ${plural(songs, 'song')} as copies. ` +
-        `To turn them into files, stop this computer and run this on one of them: ${RESTORE_COPIES}`,
+        `To turn them into files, stop this computer and run this on one of them: ${restoreCopiesCommand()}`,
     deleted > 0 &&
       `Not handed over: the last copies of ${plural(deleted, 'deleted song')}. ` +
         `To keep them, run this on another computer while this one is on: ${program} restore --deleted --to DIR`,
     leftBehind > 0 &&
       `Not handed over: ${plural(leftBehind, 'song')} from a previous house. ` +
-        `Before you erase this computer, run this here: ${RESTORE_COPIES}`,
+        `Before you erase this computer, run this here: ${restoreCopiesCommand()}`,
     doneText(leaving, deleted + leftBehind > 0 ? 'Everything else' : 'Everything'),
   ]
     .filter((line) => line !== false)

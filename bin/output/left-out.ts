@@ -3,15 +3,15 @@ import type { FolderJson } from '../../lib/api/computer.ts';
 import { program } from '../program.ts';
 import { plural, printable } from './text.ts';
 
-export const SHARE_LEFT_OUT = `To share a folder that is left out, run: ${program} folders add DIR`;
+export const shareLeftOutAdvice = (): string => `To share a folder that is left out, run: ${program} folders add DIR`;
 
 export const newlyLeftOutText = ({ path, reason }: { readonly path: string; readonly reason: string }): string =>
-  `stopped sharing ${printable(path)}, which ${reason}. No files were deleted. ${SHARE_LEFT_OUT}`;
+  `stopped sharing ${printable(path)}, which ${reason}. No files were deleted. ${shareLeftOutAdvice()}`;
 
 export const heldSongsIn = (folders: readonly FolderJson[]): number =>
   folders.reduce((sum, { heldSongs = 0 }) => sum + heldSongs, 0);
 
-export const APPLY_IGNORE = `To stop sharing the songs that match an ignore file, run: ${program} folders apply-ignore`;
+export const applyIgnoreAdvice = (): string => `To stop sharing the songs that match an ignore file, run: ${program} folders apply-ignore`;
 
 export const heldSongsText = (songs: number): string =>
   `still sharing ${plural(songs, 'song')} that an ignore file leaves out; to review and confirm, run: ${program} status --files`;

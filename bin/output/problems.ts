@@ -6,13 +6,13 @@ import { type Headline, headlineOf, problemsOf } from '../../lib/problems/proble
 import { unreachableAdvice, unreachableEvidence } from '../../peer/doctor/unreachable-text.ts';
 import type { Client } from '../client.ts';
 import { program } from '../program.ts';
-import { ADD_DISK } from './backup-disks.ts';
+import { addDiskAdvice } from './backup-disks.ts';
 import { shortfallLines, unreadableText } from './copy-obstacles.ts';
 import { lossStatusLines } from './database.ts';
 import { wrapped } from './doctor.ts';
 import { EXPOSURE_TEXTS } from './exposure.ts';
 import { lockedOutText } from './locked-people.ts';
-import { COPIES_DISK_MISSING, massDeletionText, RESTORE_COPIES, wipedTagsText } from './recovery.ts';
+import { COPIES_DISK_MISSING, massDeletionText, restoreCopiesCommand, wipedTagsText } from './recovery.ts';
 import { missingText, restoreCommands } from './restore-offers.ts';
 import type { Colors } from './table.ts';
 import { formatAge, plural, printable } from './text.ts';
@@ -49,12 +49,12 @@ const CANNOT_SAVE = {
 } as const;
 
 const NOT_VERIFYING = { 'older-release': 'it runs an older release', off: 'the check is turned off there' } as const;
-const MAKE_FILES = `To turn them into files, run: ${RESTORE_COPIES}`;
+const makeFilesAdvice = (): string => `To turn them into files, run: ${restoreCopiesCommand()}`;
 
 const songsHave = (songs: number): string => plural(songs, 'song has', 'songs have');
 
 export const lostFolderLines = ({ canRestore }: Problem<'unreadable-folders'>): string[] =>
-  canRestore ? [`If the music is gone for good, restore it from its copies: ${RESTORE_COPIES}`] : [];
+  canRestore ? [`If the music is gone for good, restore it from its copies: ${restoreCopiesCommand()}`] : [];
 
 /** A backup disk's problems are printed with that disk, from the table in backup-disks.ts. */
 type Kind = Exclude<ProblemKind, DiskProblemKind>;
@@ -83,10 +83,10 @@ const TEXTS: Texts = {
   'not-verifying': ({ computer, reason }) => [
     `${printable(computer.name)} doesn't verify its files: ${NOT_VERIFYING[reason]}`,
   ],
-  'copy-only': ({ songs }) => [`${songsHave(songs)} only copies, and no readable original file`, MAKE_FILES],
+  'copy-only': ({ songs }) => [`${songsHave(songs)} only copies, and no readable original file`, makeFilesAdvice()],
   'left-behind': ({ songs }) => [
     `${plural(songs, 'song')} from a previous house may exist only on this computer`,
-    MAKE_FILES,
+    makeFilesAdvice(),
   ],
   'locked-out': ({ person }) => [lockedOutText(person.name)],
   'restore-offer': ({ offer }, { commands }) => [
@@ -98,12 +98,12 @@ const TEXTS: Texts = {
   ],
   'copies-disk-missing': () => [COPIES_DISK_MISSING],
   'no-space': ({ shortfall }) => shortfallLines(shortfall),
-  'no-backup': ({ songs }) => [`${songsHave(songs)} no backup. ${ADD_DISK}`],
-  'no-copy': ({ songs }) => [`${songsHave(songs)} no copy yet. ${ADD_DISK}`],
-  'copies-on-same-disk': () => [ADD_DISK],
+  'no-backup': ({ songs }) => [`${songsHave(songs)} no backup. ${addDiskAdvice()}`],
+  'no-copy': ({ songs }) => [`${songsHave(songs)} no copy yet. ${addDiskAdvice()}`],
+  'copies-on-same-disk': () => [addDiskAdvice()],
   'copies-off': () => [
     `Automatic copies are turned off. To turn them on, run: ${program} house set copies 2`,
-    ADD_DISK,
+    addDiskAdvice(),
   ],
   'backup-waiting': ({ songs }) => [`To back up ${plural(songs, 'song')}, switch on the computers with the files.`],
   copying: ({ songs }) => [`${plural(songs, 'song is', 'songs are')} being copied in the background.`],

@@ -1,7 +1,7 @@
 // Describes how many songs are safe, and why the others aren't.
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { shortId } from '../../lib/ids.ts';
-import { ADD_DISK, backupDiskLines, dateOf } from './backup-disks.ts';
+import { addDiskAdvice, backupDiskLines, dateOf } from './backup-disks.ts';
 import { problemLines, type Report } from './problems.ts';
 import type { Colors } from './table.ts';
 import { plural, printable } from './text.ts';
@@ -36,7 +36,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
       ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
     ...backupDiskLines(protection, status.peer.id, colors?.yellow, problems),
-    ...(needsOtherDisk ? [ADD_DISK] : []),
+    ...(needsOtherDisk ? [addDiskAdvice()] : []),
     ...problemLines(report, 'backup', { colors }),
   ];
 }

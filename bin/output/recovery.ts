@@ -13,7 +13,7 @@ const COPIES = { online: 'yes', offline: 'offline', none: 'no' } as const;
 export const COPIES_DISK_MISSING =
   "The disk that holds this computer's copies is disconnected. Connect it to use them.";
 
-export const REST_IN_TRASH =
+export const restInTrashText = (): string =>
   "Now that this computer's music folder has music again, any songs that it still lacks count as deleted. " +
   `To get them within 30 days, run: ${program} restore --deleted`;
 
@@ -29,7 +29,7 @@ export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['t
 export const wipedTagsText = (songs: number): string =>
   `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, run: ${program} restore --deleted`;
 
-export const RESTORE_COPIES = `${program} restore --copy-only --to DIR --original-names`;
+export const restoreCopiesCommand = (): string => `${program} restore --copy-only --to DIR --original-names`;
 
 export function deletedSongsText(
   songs: readonly DeletedSongJson[],

@@ -21,8 +21,8 @@ const FAILURES: Readonly<Record<RepairFailure, string>> = {
   unwritable: "its folder can't be written to",
 };
 
-const REPAIR = `To repair damaged originals from their copies, run: ${program} verify --repair`;
-const ACCEPT = `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
+const repairAdvice = (): string => `To repair damaged originals from their copies, run: ${program} verify --repair`;
+const acceptAdvice = (): string => `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
 
 const problemText = ({ path, reason, ...song }: Problem): string =>
   path === null
@@ -66,7 +66,7 @@ export function verifiedText(result: VerifyJson, { isDiskMissing = false } = {})
       ? [`Accepted ${plural(accepted, 'changed file')}. Any copies of the previous audio are in the trash.`]
       : []),
     ...problemLines(`${plural(damaged, 'file is', 'files are')} damaged:`, damagedFiles, damaged),
-    ...(originals.some(({ reason }) => reason === null) ? [REPAIR, ACCEPT] : []),
+    ...(originals.some(({ reason }) => reason === null) ? [repairAdvice(), acceptAdvice()] : []),
     ...(isDiskMissing ? [COPIES_DISK_MISSING] : []),
     ...(!isDiskMissing && originals.some(({ reason }) => reason === 'no-copy')
       ? [`Replace files without a good copy from a backup, or keep them with: ${program} verify --accept WORDS`]

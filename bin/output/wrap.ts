@@ -1,10 +1,10 @@
 // Wraps text at spaces. Links and commands stay on one line, however long, so that people can copy them.
-import { program } from '../program.ts';
+import { plainProgram } from '../program.ts';
 import { widthOf } from './text.ts';
 
 const COLOR = /\x1b\[[\d;]*m/g;
 /** This program's name: as the user started it, or any path to `spotify-peer`, such as `./spotify-peer.cmd`. */
-const PROGRAM = String.raw`(?:${program.replaceAll(/[^\w\s]/g, '\\$&')}|\S*spotify-peer(?:\.\w+)?)`;
+const PROGRAM = String.raw`(?:${plainProgram.replaceAll(/[^\w\s]/g, '\\$&')}|\S*spotify-peer(?:\.\w+)?)`;
 /** Other programs that messages suggest, including PowerShell's `Get-…` and `Set-…`. `mpv` only counts before an
  *  option, so that a sentence that starts with its name can still wrap. */
 const TOOLS = String.raw`(?:sudo|mpv(?= -)|npm|docker|cmd|brew|winget|systemctl|journalctl|loginctl|[GS]et-\w+)`;

@@ -1,4 +1,8 @@
-// How to run the program on this computer, for hints in API errors and in the web app.
+// How advice names the program, and which computer the advice is for.
+//
+// Advice for this computer follows "run: " or "with: ", or stands in backticks or on an indented line of its own. A
+// peer writes it with `command()`, which names no data folder, because anyone on the network may read it. The terminal
+// completes it with `completeAdvice`. Advice for another computer comes from `runOn`, and is never completed.
 
 let current = 'spotify-peer';
 let full: string | undefined;
@@ -13,3 +17,21 @@ export function setCommand(text: string, fullText: string = text): void {
   current = text;
   full = fullText;
 }
+
+/** Advice for another computer, which continues a sentence. @param computer a name, or words such as "each of them" */
+export const runOn = (computer: string, args: string): string => `run this on ${computer}: ${command()} ${args}`;
+
+/** Any form of `command()` before its arguments. The peer may have been started in another way than this process. */
+const PROGRAM = String.raw`(?:docker exec -it \S+ |node )?[\w./\\-]*spotify-peer(?:\.cmd|\.js)? (?!--data )`;
+const LEAD_IN = String.raw`(?<=\b(?:run|with): |\x60|\n +)(?<!run this on [^:\n]*: )`;
+
+/** Puts `program` into the advice for this computer. Advice that already names a data folder is left alone. */
+export const completeAdvice = (text: string, program: string): string =>
+  text.replace(new RegExp(LEAD_IN + PROGRAM, 'g'), () => `${program} `);
+
+/** Turns the advice that another computer wrote for itself into advice for that computer. */
+export const redirectAdvice = (text: string, computer: string): string =>
+  text.replace(
+    new RegExp(String.raw`\b(run|with): (?=${PROGRAM})`, 'g'),
+    (_, word: string) => `${word} this on ${computer}: `,
+  );

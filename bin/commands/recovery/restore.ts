@@ -16,7 +16,7 @@ import {
   COPIES_DISK_MISSING,
   deletedSongsText,
   isIncomplete,
-  REST_IN_TRASH,
+  restInTrashText,
   restoredText,
 } from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
@@ -79,7 +79,7 @@ async function restoreComputer(client: Client, name: string, options: RestoreOpt
   await runRestore(client, { machine: lost.id }, options, (result, { peer, trash }) => {
     const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
     const refillsOwnFolder = lost.id === peer.id && result.shared;
-    return refillsOwnFolder && isUnfinished ? REST_IN_TRASH : undefined;
+    return refillsOwnFolder && isUnfinished ? restInTrashText() : undefined;
   });
 }
 

@@ -28,8 +28,8 @@ function optionAt(path: string, flag: string): Option {
 
 /** Described once, at the top. A command that gives the same flag another meaning keeps its own description. */
 const SHARED = [
-  optionAt('stars', '--json'),
-  optionAt('stars', '--profile'),
+  optionAt('likes', '--json'),
+  optionAt('likes', '--profile'),
   optionAt('play', '--player'),
   optionAt('user add', '--as'),
   optionAt('user add', '--password-stdin'),
@@ -79,7 +79,7 @@ These work with the commands that have them in their usage line:
 |---|---|
 ${rowsOf(SHARED)}
 
-## Earlier spellings
+## Other spellings
 
 The spellings on the right keep working, with their own defaults, JSON and exit codes. A computer with an older release may only know those.
 

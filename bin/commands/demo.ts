@@ -10,9 +10,9 @@ import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import { Client } from '../client.ts';
 import { DEMO_ALBUMS, DEMO_SONGS, MACHINES, type Machine } from '../demo/albums.ts';
 import { DemoComputer } from '../demo/computer.ts';
+import { DemoCrashes } from '../demo/crashes.ts';
 import { type DemoEvent, failoverText } from '../demo/failover.ts';
 import { seedUserData, PEOPLE } from '../demo/people.ts';
-import { DemoPower } from '../demo/power.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { plainProgram } from '../program.ts';
 import { clockText } from '../monitor/entry-text.ts';
@@ -31,12 +31,14 @@ export async function demo(): Promise<void> {
     const text = hasStarted && failoverText(event);
     if (text) print(`  ${clockText(Date.now(), 1)}  ${text}`);
   };
-  const computers = MACHINES.map((name) => new DemoComputer(name, { folder, network, onEvent, control: () => power }));
+  const computers = MACHINES.map(
+    (name) => new DemoComputer(name, { folder, network, onEvent, control: () => crashes }),
+  );
   const [first, ...others] = computers as [DemoComputer, ...DemoComputer[]];
-  const power: DemoPower = new DemoPower(computers);
+  const crashes: DemoCrashes = new DemoCrashes(computers);
   const ended = new Promise<void>(onStopSignal);
   const progress = progressLine(process.stdout);
-  // Reading starts now, so that pressing Enter during the wait doesn't cut the power afterwards.
+  // Reading starts now, so that pressing Enter during the wait doesn't crash a computer afterwards.
   const keys = process.stdin.isTTY ? createInterface({ input: process.stdin }) : undefined;
   try {
     print(`Starting three simulated computers with ${plural(DEMO_SONGS.length, 'sample song')} in ${folder}`);
@@ -47,7 +49,7 @@ export async function demo(): Promise<void> {
     await Promise.all([first.start(), ...others.map(writeMusicOf)]);
     progress.show('Starting the computers…');
     const client = await Client.local(first.data);
-    // The first computer takes the roles while it is alone, so that the coordinator's power cut moves them too.
+    // The first computer takes the roles while it is alone, so that the coordinator's crash moves them too.
     await statusOnce(client, ({ roles }) => roles.music !== null);
     await Promise.all(others.map((computer) => computer.start()));
     const allSongs = (step: string, countOf: (status: StatusJson) => number): Promise<StatusJson> =>
@@ -64,9 +66,9 @@ export async function demo(): Promise<void> {
     await seedUserData(client);
     // A computer that is playing music fetches no copies, so they are made before anyone presses Play.
     const { coordinator } = await allSongs('Copying songs', ({ copies }) => copies?.protected ?? 0);
-    // The page's music comes from the coordinator, so that cutting its power shows an election.
+    // The page's music comes from the coordinator, so that its crash shows an election.
     const { http } = computers.find(({ id }) => id === coordinator?.id) ?? first;
-    // The commands use a computer that stays on during that power cut.
+    // The commands use a computer that stays on during that crash.
     const { data } = computers.find(({ id }) => id !== coordinator?.id) ?? first;
     const command = `${plainProgram} --data ${quoted(data)}`;
     print(
@@ -76,15 +78,15 @@ export async function demo(): Promise<void> {
         `  play:    ${command} play rain\n` +
         `  roles:   ${command} roles\n` +
         `  monitor: ${command} monitor\n\n` +
-        'Play a song, open House, and cut the power to the computer that it comes from.\n' +
-        (keys ? "Or press Enter here to cut the coordinator's power, and again to restore it.\n" : '') +
+        'Play a song, open House, and crash the computer that it comes from.\n' +
+        (keys ? "Or press Enter here to crash the coordinator, and again to restart it.\n" : '') +
         'Press Ctrl-C to stop the demo and delete its files.',
     );
     hasStarted = true;
     keys?.on('line', () => {
-      power
+      crashes
         .toggleCoordinator(async () => (await (await Client.local(first.data)).status()).coordinator?.id)
-        .catch((error: unknown) => print(`Couldn't switch the power: ${messageOf(error)}`));
+        .catch((error: unknown) => print(`Couldn't crash or restart a computer: ${messageOf(error)}`));
     });
     await ended;
   } finally {

@@ -1,4 +1,4 @@
-// Carries the power switch's requests from a demo computer to the `demo` command, over Node's channel to a parent
+// Carries crash and restart requests from a demo computer to the `demo` command, over Node's channel to a parent
 // process. No port is involved, so nothing but the command's own children can use it.
 import type { ChildProcess } from 'node:child_process';
 import type { DemoControl, DemoJson } from '../../lib/api/demo.ts';
@@ -8,7 +8,7 @@ export const DEMO_VARIABLE = 'SPOTIFY_PEER_DEMO';
 
 interface Request {
   readonly serial: number;
-  readonly change?: Parameters<DemoControl['setPower']>;
+  readonly change?: Parameters<DemoControl['setRunning']>;
 }
 
 type Result = { readonly demo: DemoJson } | { readonly code: ErrorCode; readonly message: string };
@@ -17,7 +17,7 @@ type Reply = Result & { readonly serial: number };
 /** The command's end of the channel. */
 export function answerRequests(child: ChildProcess, control: () => DemoControl): void {
   child.on('message', ({ serial, change }: Request) => {
-    const outcome = change ? control().setPower(...change) : control().list();
+    const outcome = change ? control().setRunning(...change) : control().list();
     void outcome
       .then(
         (demo): Result => ({ demo }),
@@ -26,7 +26,7 @@ export function answerRequests(child: ChildProcess, control: () => DemoControl):
           message: messageOf(error),
         }),
       )
-      // Sending fails if the computer that asked has just lost power.
+      // Sending fails if the computer that asked has just crashed.
       .then((result) => child.send({ ...result, serial } satisfies Reply, () => undefined));
   });
 }
@@ -48,5 +48,5 @@ export function connectToDemo(): DemoControl | undefined {
     if ('demo' in reply) return reply.demo;
     throw new PeerError(reply.code, reply.message);
   };
-  return { list: () => ask(), setPower: (...change) => ask(change) };
+  return { list: () => ask(), setRunning: (...change) => ask(change) };
 }

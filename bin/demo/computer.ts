@@ -1,4 +1,4 @@
-// Runs a demo computer as a child process, so that it can be killed to simulate a power cut.
+// Runs a demo computer as a child process, so that it can be killed to simulate a crash.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import type { Machine } from './albums.ts';
 import { answerRequests, DEMO_VARIABLE } from './channel.ts';
+import type { Crashable } from './crashes.ts';
 import type { DemoEvent } from './failover.ts';
-import type { Switchable } from './power.ts';
 
 interface DemoComputerOptions {
   readonly folder: string;
@@ -19,7 +19,7 @@ interface DemoComputerOptions {
   readonly onEvent: (event: DemoEvent) => void;
 }
 
-export class DemoComputer implements Switchable {
+export class DemoComputer implements Crashable {
   readonly name: Machine;
   readonly music: string;
   readonly data: string;
@@ -63,7 +63,7 @@ export class DemoComputer implements Switchable {
     await new Promise<void>((resolve, reject) => {
       lines.on('close', () => reject(new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`)));
       lines.on('line', (line) => {
-        // A power cut may leave half a line.
+        // A crash may leave half a line.
         if (child.killed) return;
         const event = JSON.parse(line) as DemoEvent;
         onEvent(event);
@@ -75,8 +75,8 @@ export class DemoComputer implements Switchable {
   }
 
   /** Kills the process, so that it can't announce that it is leaving or hand over its roles. */
-  cutPower(): Promise<void> {
-    this.#options.onEvent({ event: 'power-cut', name: this.name });
+  crash(): Promise<void> {
+    this.#options.onEvent({ event: 'crash', name: this.name });
     return this.#kill('SIGKILL');
   }
 

@@ -1,4 +1,4 @@
-// The power switch of `spotify-peer demo`. Other computers have nothing behind these routes.
+// Crashes and restarts the computers of `spotify-peer demo`. Other computers have nothing behind these routes.
 import { id, peerId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object } from './schema.ts';
@@ -12,7 +12,7 @@ export type DemoJson = Infer<typeof DemoSchema>;
 export interface DemoControl {
   list(): Promise<DemoJson>;
   /** @throws PeerError NOT_FOUND, BAD_USAGE, BUSY */
-  setPower(id: string, isOn: boolean): Promise<DemoJson>;
+  setRunning(id: string, isOn: boolean): Promise<DemoJson>;
 }
 
 export const demoRoutes = {
@@ -22,7 +22,7 @@ export const demoRoutes = {
     response: DemoSchema,
   },
   'POST /api/demo/power': {
-    summary: 'Cut the power to a simulated computer, or start it again. Responds with 404 outside the demo.',
+    summary: 'Crash a simulated computer, or restart it. Responds with 404 outside the demo.',
     audience: 'member',
     body: input({ computer: peerId, isOn: flag }),
     response: DemoSchema,

@@ -49,7 +49,7 @@ export interface PeerOptions extends StartRequest {
   readonly onRestartRequest?: () => void;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
-  /** The demo's power switch. It is only set for computers that `spotify-peer demo` starts. */
+  /** The demo's controls. It is only set for computers that `spotify-peer demo` starts. */
   readonly demo?: DemoControl | undefined;
   readonly version: string;
   readonly log: Log;

@@ -31,7 +31,7 @@ const statusAt = async (address: string): Promise<StatusJson> =>
 
 if (skip) void tap.test('the demo', { skip }, async () => undefined);
 else
-  appTest('the music and the roles outlive a power cut at the computer that served the page', async (t, watch) => {
+  appTest('the music and the roles outlive a crash of the computer that served the page', async (t, watch) => {
     const address = await startDemo(t);
     const { name } = (await statusAt(address)).peer;
     const page = await watch.visit(`${address}/house`, { name: 'Inés' });
@@ -49,8 +49,8 @@ else
     t.strictSame(await faultsOf(page), []);
 
     watch.expect(UNREACHABLE);
-    await press(`Cut the power to ${name}`);
-    await page.getByText(`${name} has lost power`).waitFor();
+    await press(`Crash ${name}`);
+    await page.getByText(`${name} has crashed`).waitFor();
     await page.locator('.player .source b').filter({ hasNotText: name }).waitFor();
     await t.rejects(statusAt(address), 'its process is gone');
     const others = ['kitchen', 'studio', 'attic'].filter((other) => other !== name);
@@ -72,8 +72,8 @@ else
     await songEnds(() => page.locator('.player').getByRole('button', { name: 'Next', exact: true }).click());
     await heardTo(page, 3);
 
-    await press(`Switch ${name} back on`);
+    await press(`Restart ${name}`);
     await page.getByRole('heading', { name: '3 computers online.' }).waitFor();
-    await page.getByRole('button', { name: 'Cut the power to' }).waitFor();
+    await page.getByRole('button', { name: 'Crash' }).waitFor();
     t.equal((await statusAt(address)).peer.name, name, 'it is back at the same address');
   });

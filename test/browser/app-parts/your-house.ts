@@ -36,7 +36,7 @@ appTest('two taps from Home tell a phone whether the laptop may be switched off'
   await page.goBack();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
   await page.locator('.attention').waitFor({ state: 'detached' });
-  t.notMatch(await page.locator('main').innerText(), /Version|Coordinator|Cut the power|Play a song/);
+  t.notMatch(await page.locator('main').innerText(), /Version|Coordinator|Crash|Play a song/);
   await page.goForward();
 
   const bedroom = new ListedSpeaker(laptop.peer, 'Bedroom');

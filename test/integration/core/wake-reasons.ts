@@ -12,7 +12,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { joined } from '../../fixtures/private-house.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { demoPower } from '../../fixtures/parts/demo-power.ts';
+import { demoCrashes } from '../../fixtures/parts/demo-crashes.ts';
 import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
@@ -126,7 +126,7 @@ for (const { title, reason, lasts, start, end } of WAKING) {
 }
 
 t.test('a demo keeps itself active', async (t) => {
-  const { peer } = await computer(t, 'laptop', undefined, { activeForMs, demo: demoPower().power });
+  const { peer } = await computer(t, 'laptop', undefined, { activeForMs, demo: demoCrashes().crashes });
   const gives = await watchReasons(t, peer);
   await t.resolves(gives('demo', 2));
 });

@@ -18,7 +18,7 @@ import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { demoPower } from '../../fixtures/parts/demo-power.ts';
+import { demoCrashes } from '../../fixtures/parts/demo-crashes.ts';
 import { damagedHome } from '../../fixtures/faults/damaged-database.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
@@ -154,7 +154,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const jazz = { name: 'Jazz', url: 'http://radio.example/' };
   const peer = await settledPeer(t, folders, {
     internet: (await stationDirectory(t, [jazz])).internet,
-    demo: demoPower(SIMULATED).power,
+    demo: demoCrashes(SIMULATED).crashes,
     startAtLogin: { get: async () => ({ state: 'off' }), set: async () => ({ state: 'on' }) },
   });
   const api = clientOf(peer);

@@ -51,12 +51,12 @@ t.test(
     t.match(roles, /gateway: .* it needs port 7700/);
 
     // The demo refuses until every song has a copy.
-    for (let refusals = 0; !demo.text().includes('has lost power'); refusals += 1) {
+    for (let refusals = 0; !demo.text().includes('has crashed'); refusals += 1) {
       demo.press('\n');
-      await demo.shows(new RegExp(`has lost power|(Couldn't switch[^]*?){${refusals + 1}}`));
+      await demo.shows(new RegExp(`has crashed|(Couldn't crash[^]*?){${refusals + 1}}`));
     }
-    const stopped = await demo.shows(/(\w+) has lost power/);
-    t.not(await demo.shows(/lost power[^]*? (\w+) won the Bully election/), stopped);
+    const stopped = await demo.shows(/(\w+) has crashed/);
+    t.not(await demo.shows(/crashed[^]*? (\w+) won the Bully election/), stopped);
     // On an overloaded computer, the roles may have left the coordinator earlier.
     if (roles.includes(stopped)) await demo.shows(/the \w+ role (moved|assigned)/);
     monitor.press('/Bully\r');
@@ -64,7 +64,7 @@ t.test(
     await inTerminal(t, rolesCommand.replace(/roles$/, 'events')).shows(/LAMPORT +WHEN[^]*is Lamport time/);
 
     demo.press('\n');
-    t.equal(await demo.shows(/(\w+) is back on/), stopped);
+    t.equal(await demo.shows(/(\w+) has restarted/), stopped);
     const folder = await demo.shows(/songs\s+in\s+(.+)/);
     t.ok(existsSync(folder));
     demo.press('\x03');

@@ -1,4 +1,4 @@
-// The demo's power switch, with the roles beside it so that they can be seen moving.
+// The demo's crash button, with the roles beside it so that they can be seen moving.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -74,7 +74,7 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
   useEffect(() => off && pollWhileVisible(refreshStatus, WATCH_MS), [off?.id]);
 
   const holders = holdersAmong(computers);
-  const setPower = (computer: string, isOn: boolean): void => {
+  const setRunning = (computer: string, isOn: boolean): void => {
     if (!isOn) before.value = holders;
     pending.value = { ...step, act: undefined };
     api('POST /api/demo/power', { body: { computer, isOn } })
@@ -86,12 +86,12 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
   const source = houseComputers.value.find(({ id }) => id === machines.value[0]?.id);
   const isCopied = source?.songs !== undefined && source.only === 0;
   const next: Step = off
-    ? { text: words.isOff(off.name), label: words.switchOn(off.name), act: () => setPower(off.id, true) }
+    ? { text: words.hasCrashed(off.name), label: words.restart(off.name), act: () => setRunning(off.id, true) }
     : isPlaying.value && source
       ? {
           text: (isCopied ? words.comesFrom : words.waiting)(source.name),
-          label: words.cutPower(source.name),
-          act: isCopied ? () => setPower(source.id, false) : undefined,
+          label: words.crash(source.name),
+          act: isCopied ? () => setRunning(source.id, false) : undefined,
         }
       : { text: words.start, label: words.play, act: pressPlay };
   const step = pending.value ?? next;

@@ -1,24 +1,24 @@
-// Decides which of the demo's computers may lose power.
+// Decides which of the demo's computers may crash.
 import type { DemoControl, DemoJson } from '../../lib/api/demo.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 
-export interface Switchable {
+export interface Crashable {
   readonly id: string;
   readonly name: string;
   readonly isOn: boolean;
   start(): Promise<void>;
-  cutPower(): Promise<void>;
+  crash(): Promise<void>;
   /** Whether this computer knows that every song would still play without the computer that has this ID. */
   canSpare(id: string): Promise<boolean>;
 }
 
-export class DemoPower implements DemoControl {
-  readonly #computers: readonly Switchable[];
-  /** Serialises power changes, because two pages may request them at the same time. */
+export class DemoCrashes implements DemoControl {
+  readonly #computers: readonly Crashable[];
+  /** Serialises crashes and restarts, because two pages may request them at the same time. */
   readonly #changes = new SerialQueue();
 
-  constructor(computers: readonly Switchable[]) {
+  constructor(computers: readonly Crashable[]) {
     this.#computers = computers;
   }
 
@@ -26,17 +26,17 @@ export class DemoPower implements DemoControl {
     return { computers: this.#computers.map(({ id, name, isOn }) => ({ id, name, isOn })) };
   }
 
-  /** This is idempotent, because a page retries its request if the computer that received it loses power. */
-  setPower(id: string, isOn: boolean): Promise<DemoJson> {
+  /** This is idempotent, because a page retries its request if the computer that received it crashes. */
+  setRunning(id: string, isOn: boolean): Promise<DemoJson> {
     return this.#changes.run(async () => {
       const computer = this.#computers.find((one) => one.id === id);
       if (!computer) throw new PeerError('NOT_FOUND', 'the demo has no computer with that ID');
-      if (computer.isOn !== isOn) await (isOn ? computer.start() : this.#cutPower(computer));
+      if (computer.isOn !== isOn) await (isOn ? computer.start() : this.#crash(computer));
       return this.list();
     });
   }
 
-  /** Restarts the computer that is off. If all are on, it cuts the coordinator's power. */
+  /** Restarts the computer that is down. If all are running, it crashes the coordinator. */
   toggleCoordinator(coordinatorId: () => Promise<string | undefined>): Promise<void> {
     return this.#changes.run(async () => {
       const off = this.#computers.find(({ isOn }) => !isOn);
@@ -44,19 +44,19 @@ export class DemoPower implements DemoControl {
       const id = await coordinatorId();
       const coordinator = this.#computers.find((one) => one.id === id);
       if (!coordinator) throw new PeerError('BUSY', 'no coordinator is known yet; try again in a moment');
-      return this.#cutPower(coordinator);
+      return this.#crash(coordinator);
     });
   }
 
-  async #cutPower(computer: Switchable): Promise<void> {
+  async #crash(computer: Crashable): Promise<void> {
     const others = this.#computers.filter((other) => other !== computer);
-    // The others take a while to notice a power cut, and count the missing computer's copies until then.
+    // The others take a while to notice a crash, and count the missing computer's copies until then.
     if (others.some(({ isOn }) => !isOn))
-      throw new PeerError('BAD_USAGE', 'only one computer can be off at a time; switch the other one back on first');
+      throw new PeerError('BAD_USAGE', 'only one computer can be down at a time; restart the other one first');
     if (!(await others[0]?.canSpare(computer.id)))
       throw new PeerError('BUSY', `some songs on ${computer.name} have no copy yet; try again in a moment`, {
         reason: 'noCopyYet',
       });
-    await computer.cutPower();
+    await computer.crash();
   }
 }

@@ -44,6 +44,13 @@ if (isUnitTest) {
 if (isUnitTest)
   for (const name of ['navigator', 'localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
 
+// Node 20 calls its mock timers experimental in every process that uses them. All other warnings are still printed.
+const { emitWarning } = process;
+process.emitWarning = (warning, ...details) => {
+  const isMockTimers = details[0] === 'ExperimentalWarning' && String(warning).includes('MockTimers');
+  if (!isMockTimers) emitWarning(warning, ...details);
+};
+
 // Songs are described at the lowest priority, which would wait here until all other tests are over.
 os.setPriority = () => {};
 syncBuiltinESMExports();

@@ -25,6 +25,8 @@ const oxc = { jsx: { runtime: 'automatic', importSource: 'preact' } } as const;
 
 /** All builds share this plugin, so that LICENSES.txt covers the stored app too. */
 const licences = notices();
+/** On a slow computer, the table of plugin timings would look like a fault in `npm install`. */
+const checks = { bundlerTimings: false };
 
 /** Bundles a module into a script that needs no other file. */
 async function standalone(name: string, define: Record<string, string> = {}): Promise<string> {
@@ -39,7 +41,7 @@ async function standalone(name: string, define: Record<string, string> = {}): Pr
       ...TARGETS,
       write: false,
       lib: { entry, formats: ['es'], cssFileName: 'unused' },
-      rolldownOptions: { output: { minify: true, codeSplitting: false } },
+      rolldownOptions: { checks, output: { minify: true, codeSplitting: false } },
     },
   })) as [Rolldown.RolldownOutput];
   return output[0].code;
@@ -112,6 +114,7 @@ export default defineConfig({
     // Pages are split into only two chunks, `first` and `rest`, because a request costs a phone more than the few
     // kilobytes of a page.
     rolldownOptions: {
+      checks,
       output: {
         postBanner: '/*! Third-party licences: /LICENSES.txt */',
         codeSplitting: {

@@ -73,10 +73,12 @@ function declarePlaying(program: Command): void {
 
   const play = program
     .command('play')
-    .description('Play a song, album or artist')
+    .summary("Play music ('devices' shows what is playing)")
+    .description('Play a song, album, artist or playlist')
     .argument('[words-or-id...]', 'Search terms, or song and album IDs')
     .option('--album <words...>', 'Play an album')
     .option('--artist <words...>', 'Play all songs by an artist, or narrow down --album')
+    .option('--playlist <name...>', 'Play a playlist')
     .option('--output <file>', 'Save the original file instead of playing it (use "-" for stdout)', filePath)
     .option('--file <id>', 'ID of the file to use, if the song has more than one')
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
@@ -86,7 +88,7 @@ function declarePlaying(program: Command): void {
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'));
   actionWithDevice(play, async (words, options) => {
-    const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
+    const isEmpty = words.length === 0 && !options.album && !options.artist && !options.playlist && !options.on;
     if (isEmpty) play.error('error: name a song');
     await (await import('../commands/playback/play.ts')).play(words, all(options));
   });

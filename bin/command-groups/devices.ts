@@ -21,7 +21,7 @@ function declareDeviceManagement(program: Command): void {
 
   const devices = program
     .command('devices')
-    .description('List, rename and hide playback devices')
+    .description('Show what is playing, and rename or hide devices')
     .addHelpText('after', examples('devices', `devices name "Anna's phone" Kitchen`));
 
   devices

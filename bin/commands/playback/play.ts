@@ -11,6 +11,7 @@ import { titleOf } from '../../output/user-data.ts';
 import { listen } from '../../player/listen.ts';
 import { type DeviceOptions, playOn, takeTo } from '../../player/play-on.ts';
 import { selectSongs } from '../../resolve/selection.ts';
+import { play as playPlaylist } from '../playlist.ts';
 
 export interface PlayOptions extends DataOptions, DeviceOptions {
   readonly profile?: string;
@@ -20,9 +21,19 @@ export interface PlayOptions extends DataOptions, DeviceOptions {
   readonly shuffle?: boolean;
   readonly album?: readonly string[];
   readonly artist?: readonly string[];
+  readonly playlist?: readonly string[];
 }
 
-export async function play(
+export async function play(words: readonly string[], { playlist, ...options }: PlayOptions): Promise<void> {
+  if (!playlist) return playSongs(words, options);
+
+  const conflict = (['album', 'artist', 'output', 'file'] as const).find((name) => options[name] !== undefined);
+  if (conflict) throw new PeerError('BAD_USAGE', `--playlist can't be combined with --${conflict}`);
+  if (words.length > 0) throw new PeerError('BAD_USAGE', "--playlist can't be combined with search terms or IDs");
+  return playPlaylist(playlist, options);
+}
+
+async function playSongs(
   words: readonly string[],
   { output, shuffle = false, album, artist, on, yes, ...options }: PlayOptions,
 ): Promise<void> {

@@ -46,6 +46,12 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
   await fetch(queueUrl(house), { method: 'POST', headers, body: JSON.stringify({ shuffle: false }) });
   const titles = (await queueOf(house)).entries?.map(({ song }) => song?.title);
   t.same(titles, TITLES, 'turning shuffle off restores the order');
+
+  await run('play', 'beta', ...ON);
+  await run('play', '--playlist', 'trip', '--shuffle', ...ON);
+  t.match((await queueOf(house)).source, { name: 'Trip', href: `/playlists/${id}`, isShuffled: true });
+  for (const other of [['beta'], ['--album', 'blue'], ['--artist', 'nora'], ['--output', '-'], ['--file', 'ab']])
+    t.match(await attempt('play', ...other, '--playlist', 'trip'), { code: 2, stderr: /--playlist can't be combined/ });
 });
 
 t.test("interrupting someone else's music asks first, but only in a terminal", async (t) => {

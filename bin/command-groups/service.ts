@@ -26,7 +26,7 @@ export function declareService(program: Command): void {
     .option('--user <name>', USER)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('service status'))
-    .action(async (options) => (await import('../commands/service/status.ts')).status(options));
+    .action(async (options) => (await import('../commands/service/status.ts')).status(all(options)));
   addStartOptions(service.command('install').description('Install the service and start it now'))
     .option('--system', 'Install a system service instead of a user service (Linux, requires sudo)')
     .option('--user <name>', USER)

@@ -2,6 +2,8 @@
 import { messageOf } from '../../../lib/errors.ts';
 import type { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { quoted } from '../../output/text.ts';
+import { program } from '../../program.ts';
 import { findAccount } from '../../service/account.ts';
 import { findInstalled } from '../../service/choose.ts';
 import { launch, notify, openBrowser } from '../../service/desktop.ts';
@@ -13,13 +15,14 @@ import { loginLink, printLanLink } from '../login.ts';
 
 export async function open(options: DataOptions): Promise<void> {
   try {
-    const client = await findOrStart(options);
+    const { client, startedData } = await findOrStart(options);
     const link = await loginLink(client);
     const isOpening = await openBrowser(link);
     // A browser can still fail after it was launched, so the link is printed either way.
     const advice = isOpening ? "Opening your browser. If it doesn't appear, use" : 'To log in, open';
     process.stdout.write(`${advice} this link: ${link}\n`);
     if (!isOpening) await printLanLink(client);
+    if (startedData !== undefined) printHowToStop(startedData, options);
   } catch (error) {
     // A launcher has no terminal that could show the error.
     if (!process.stderr.isTTY) await notify(messageOf(error));
@@ -27,18 +30,33 @@ export async function open(options: DataOptions): Promise<void> {
   }
 }
 
-async function findOrStart(options: DataOptions): Promise<Client> {
+function printHowToStop(data: string, options: DataOptions): void {
+  // A service may use another data folder than the one that `stop` would choose.
+  const stop = data === dataFolder(options) ? 'stop' : `stop --data ${quoted(data)}`;
+  process.stdout.write(`spotify-peer is now running in the background. To stop it, run: ${program} ${stop}\n`);
+}
+
+interface Opened {
+  readonly client: Client;
+  /** The peer's data folder, unless the peer was already running. */
+  readonly startedData?: string;
+}
+
+async function findOrStart(options: DataOptions): Promise<Opened> {
   const data = dataFolder(options);
   const running = await runningPeer(data);
-  if (running) return running;
+  if (running) return { client: running };
 
   const installed = await findInstalled(await findAccount());
   // A launcher passes no --data, so it opens the service's library wherever that is.
-  if (installed && (!options.data || installed.installation.data === data))
-    return (await runningPeer(installed.installation.data)) ?? startService(installed);
+  if (installed && (!options.data || installed.installation.data === data)) {
+    const client = await runningPeer(installed.installation.data);
+    return client ? { client } : { client: await startService(installed), startedData: installed.installation.data };
+  }
 
   makeLogFolder(data);
   await clearFailure(data);
   await launch([...ownCommand(), 'service', 'run', '--once', `--data=${data}`]);
-  return waitForPeer({ data, logs: logFile(data), problem: () => readFailure(data) });
+  const client = await waitForPeer({ data, logs: logFile(data), problem: () => readFailure(data) });
+  return { client, startedData: data };
 }

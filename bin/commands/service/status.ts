@@ -1,12 +1,15 @@
 // `service status`: shows whether spotify-peer starts with the computer, and whether that is working.
+import { existsSync } from 'node:fs';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { type Account, findAccount } from '../../service/account.ts';
 import { findInstalled } from '../../service/choose.ts';
+import { logFile } from '../../service/log-file.ts';
 import { missingText, nextStart } from '../../service/missing-program.ts';
 import type { Service, StartsAt } from '../../service/service.ts';
 
-export interface StatusOptions {
+export interface StatusOptions extends DataOptions {
   readonly user?: string;
   readonly json?: boolean;
 }
@@ -19,13 +22,24 @@ export function startsText(startsAt: StartsAt, { kind }: Service, { name }: Acco
   return `when you log in. To start it at boot and keep it running after you log out, run: sudo loginctl enable-linger ${name}`;
 }
 
-export async function status({ user, json }: StatusOptions): Promise<void> {
+/** Without a service, there is still a log once `open` has started a peer. */
+function printNotInstalled({ isCurrent }: Account, options: StatusOptions): void {
+  const file = logFile(dataFolder(options));
+  // The default data folder belongs to whoever runs this command, so it says nothing about another user.
+  const logs = (isCurrent || options.data) && existsSync(file) ? file : undefined;
+  if (options.json) return void process.stdout.write(`${JSON.stringify({ installed: false, logs })}\n`);
+
+  process.stdout.write(
+    `The service isn't installed. To start spotify-peer with this computer, run: ${program} service install\n`,
+  );
+  if (logs) process.stdout.write(`Log of background runs: ${printable(logs)}\n`);
+}
+
+export async function status(options: StatusOptions): Promise<void> {
+  const { user, json } = options;
   const account = await findAccount(user);
   const installed = await findInstalled(account);
-  if (!installed) {
-    const text = `The service isn't installed. To start spotify-peer with this computer, run: ${program} service install`;
-    return void process.stdout.write(`${json ? JSON.stringify({ installed: false }) : text}\n`);
-  }
+  if (!installed) return printNotInstalled(account, options);
 
   const { service, installation } = installed;
   const { file, data, missing } = installation;

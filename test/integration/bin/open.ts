@@ -10,8 +10,10 @@ const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
 t.test('opening twice at once starts one peer and opens a login link each time', OPTIONS, async (t) => {
   const { data, env, run, read, standIn, processes } = serviceComputer(t, { DISPLAY: ':99' });
   standIn('xdg-open', 'echo "$1" >>"$HOME/opened"');
+  t.notMatch((await run('service', 'status')).stdout, 'spotify-peer.log', 'there is no log yet');
   const clicks = await Promise.all([run('open'), run('open')]);
   for (const { code, stderr } of clicks) t.same({ code, stderr }, { code: 0, stderr: '' });
+  t.match(clicks.map(({ stdout }) => stdout).join(''), /running in the background\. To stop it, run: .* stop\n/);
   const links = clicks.map(({ stdout }) => /http:\S+/.exec(stdout)?.[0] ?? 'no link');
   await until(
     'the browser has both links',
@@ -28,8 +30,12 @@ t.test('opening twice at once starts one peer and opens a login link each time',
     (log) => log.includes('web app'),
   );
 
+  t.match((await run('service', 'status')).stdout, join(data, 'logs/spotify-peer.log'));
+
   delete env.DISPLAY;
-  t.match(await run('open'), { code: 0, stdout: /^To log in, open this link: http:/ }, 'without a desktop');
+  const again = await run('open');
+  t.match(again, { code: 0, stdout: /^To log in, open this link: http:/ }, 'without a desktop');
+  t.notMatch(again.stdout, 'background', 'a peer that was already running may be in a terminal');
   // On a busy computer, the second click's peer may only get going once the first has stopped.
   await until(
     'nothing is left after stop',

@@ -2,8 +2,9 @@
 // each song once, and for the playlists when one turns up that is not known yet.
 import { LRUCache } from 'lru-cache';
 import type { EventJson } from '../../lib/api/log.ts';
-import { shortId } from '../../lib/ids.ts';
+import { type PeerId, shortId } from '../../lib/ids.ts';
 import { compareStamps, type Stamp } from '../../lib/protocol/operation.ts';
+import { speakerIdOf } from '../../peer/playback/open-devices.ts';
 import type { Names } from '../../peer/user-data/base/kind.ts';
 import type { Client } from '../client.ts';
 
@@ -29,6 +30,12 @@ export class EventNames implements Names {
 
   peer(id: string): string {
     return this.#peers.get(id) || shortId(id);
+  }
+
+  /** A computer's speaker is called by that computer's name. */
+  device(id: string): string {
+    const computer = [...this.#peers.keys()].find((peer) => speakerIdOf(peer as PeerId) === id);
+    return computer === undefined ? `device ${shortId(id)}` : this.peer(computer);
   }
 
   song(id: string): Promise<string> {

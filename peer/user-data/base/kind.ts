@@ -69,6 +69,7 @@ export interface Names {
   song(id: string): Promise<string>;
   playlist(id: string): Promise<string>;
   peer(id: string): string;
+  device(id: string): string;
 }
 
 export interface Said {

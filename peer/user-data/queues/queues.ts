@@ -1,6 +1,6 @@
 // Everyone's queues and autoplay settings, as a kind of user data.
 import { encode } from '../../../lib/codec.ts';
-import { type DeviceId, shortId, type SongId } from '../../../lib/ids.ts';
+import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
 import { defineKey, idPart } from '../../../lib/records/keys.ts';
@@ -208,7 +208,7 @@ export const queues = defineKind({
       sentence: {
         needs: ['profile', 'device'],
         words: async ({ profile, device = '', song }, { event, deleted, names }) => {
-          const where = `on device ${shortId(device)}`;
+          const where = `on ${names.device(device)}`;
           if (deleted) return `${profile} ended the queue ${where}`;
           if (typeof song === 'string')
             return `${profile} ${event['playing'] === true ? 'was playing' : 'paused'} ${await names.song(song)} ${where}`;

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { QueuePageJson } from '../../../lib/api/playback.ts';
+import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended, quickly } from '../../fixtures/command.ts';
@@ -52,6 +53,19 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
   t.match((await queueOf(house)).source, { name: 'Trip', href: `/playlists/${id}`, isShuffled: true });
   for (const other of [['beta'], ['--album', 'blue'], ['--artist', 'nora'], ['--output', '-'], ['--file', 'ab']])
     t.match(await attempt('play', ...other, '--playlist', 'trip'), { code: 2, stderr: /--playlist can't be combined/ });
+});
+
+t.test("events has headings in a pipe too, and calls a computer's speaker by the computer's name", async (t) => {
+  const { peer, run } = await commandHouse(t);
+  const speaker = speakerIdOf(peer.core.id);
+  peer.core.house.devices.open({ id: speaker, type: 'speaker', person: '', isHere: true });
+  await run('play', 'alpha', '--on', speaker, '--profile', 'Anna');
+  await run('play', 'beta', '--on', KITCHEN, '--profile', 'Ben');
+
+  const events = await run('events');
+  t.match(events, /^ LAMPORT +WHEN +COMPUTER +EVENT\n/);
+  t.match(events, `Alpha by Nora Feld on ${peer.core.name}`);
+  t.match(events, `Beta by Nora Feld on device ${KITCHEN.slice(0, 8)}`);
 });
 
 t.test("interrupting someone else's music asks first, but only in a terminal", async (t) => {

@@ -251,7 +251,7 @@ t.test('--roles is understood as typed, and what is no role is refused with thos
 });
 
 const EVENT = { lamport: 12, origin: '0f'.repeat(16), epoch: '00'.repeat(8), seq: 1, settled: true, name: 'kitchen', at: null } as const;
-const NAMES: Names = { peer: (id) => `peer ${id.slice(0, 2)}`, song: async (id) => `song ${id.slice(0, 2)}`, playlist: async (id) => `list ${id.slice(0, 2)}` };
+const NAMES: Names = { device: (id) => `device ${id.slice(0, 8)}`, peer: (id) => `peer ${id.slice(0, 2)}`, song: async (id) => `song ${id.slice(0, 2)}`, playlist: async (id) => `list ${id.slice(0, 2)}` };
 
 const lineOf = (event: Partial<EventJson>, before?: Partial<EventJson>): Promise<string> =>
   eventLine({ ...EVENT, ...event } as EventJson, { names: NAMES, colors: plain, ...(before && { before: { ...EVENT, ...before } as EventJson }) });

@@ -8,7 +8,7 @@ import type { PeerId } from '../../../lib/ids.ts';
 import type { Message } from '../../../lib/protocol/messages.ts';
 
 const colors = colorsFor({ isTTY: false });
-const names = { peer: String, song: async () => '', playlist: async () => '' };
+const names = { peer: String, device: String, song: async () => '', playlist: async () => '' };
 const election = {
   kind: 'election',
   lamport: 12,

@@ -133,7 +133,7 @@ t.test('pins are listed with their state', async (t) => {
 
 t.test('the setting stands in the event log as a sentence', async (t) => {
   const event = { lamport: 1, origin: 'a'.repeat(32), epoch: 'b'.repeat(16), seq: 1, at: null, kind: 'setting', key: 'setting/copies', settled: true, name: 'kitchen', setting: 'copies', copies: 3 };
-  const names = { song: async () => '', playlist: async () => '', peer: () => '' };
+  const names = { song: async () => '', playlist: async () => '', peer: () => '', device: () => '' };
   t.match(await eventLine(event as never, { names, colors }), /kitchen .*set the number of copies to 3$/);
   t.match(await eventLine({ ...event, copies: 1 } as never, { names, colors }), /set the number of copies to 1$/);
 });

@@ -169,3 +169,19 @@ for (const command of ['cycleRepeat', 'toggleShuffle']) {
     t.same(await bothOrders(), ['[a]b', '[a]b']);
   });
 }
+
+t.test('a radio only counts as started if the computer accepts it', async (t) => {
+  const { web, network, changeElsewhere } = await playing(t);
+  await changeElsewhere({ source: { name: 'Blue Hour', href: '/albums/blue' } });
+  const started: string[] = [];
+  const start = (name: string): Promise<void> => {
+    web.playEndless({ name, href: `/radio/${name}`, radio: songs('a') }, () => started.push(name));
+    return pass();
+  };
+
+  network.refuse = ({ method }) => (method === 'POST' ? errorResponse(403, 'FORBIDDEN') : undefined);
+  await start('refused');
+  network.refuse = ({ method }) => (method === 'POST' ? Response.json({}) : undefined);
+  await start('accepted');
+  t.strictSame(started, ['accepted']);
+});

@@ -109,7 +109,7 @@ function sleepUpdate(): NonNullable<Update['sleep']> {
 }
 
 /** Sends this page's music to a queue that no other device is using. */
-function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer: Update['sleep']): Promise<void> {
+function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer: Update['sleep']): Promise<boolean> {
   const list = withoutLocalAutoplay(withWholeList(queue.peek()));
   const isSameList = list.entries.some(({ id }) => id === home?.entry) || missed?.some(({ songs }) => songs);
   const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;

@@ -225,7 +225,7 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
   const start = async (): Promise<void> => {
     queueSync.showOwn();
     chooseDevices();
-    await queueSync.update({
+    const isAccepted = await queueSync.update({
       songs: [],
       keepAdded: true,
       source: withShortHref(source),
@@ -233,7 +233,7 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
       devices: activeDevices.peek(),
     });
     await queueSync.fetchShown();
-    if (choice === choices && isConnected.peek() && queue.peek().source.name !== '') onStarted?.();
+    if (isAccepted && choice === choices && isConnected.peek() && queue.peek().source.name !== '') onStarted?.();
   };
   unlessInUse({ devices: queueSync.ownDevices() }, () => void start().catch(showError));
 }

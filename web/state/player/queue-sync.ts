@@ -130,14 +130,17 @@ export class QueueSync {
     return targetSeconds(this.#timeline, entry, networkNow() + latencyMs.peek());
   }
 
-  /** Changes the queue that this page shows. */
-  update(update: Update): Promise<void> {
+  /** Changes the queue that this page shows. @returns false if the change was refused */
+  update(update: Update): Promise<boolean> {
     const owner = shown.peek();
     selectedQueue.value = owner;
     this.#hasSlept = false;
     this.#invalidate();
     if (update.devices) this.#handoff.switchTo(update.devices);
-    return this.#local ? Promise.resolve(this.#local(update)) : this.#updates.add(owner, update);
+    if (!this.#local) return this.#updates.add(owner, update);
+
+    this.#local(update);
+    return Promise.resolve(true);
   }
 
   /** Sends the player's position to the peers. @param start a new list, which the current entry belongs to */

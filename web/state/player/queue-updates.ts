@@ -46,7 +46,7 @@ export class QueueUpdates {
   readonly #waiting: { readonly owner: Owner; readonly update: Update }[] = [];
   readonly #options: QueueUpdatesOptions;
   #cancel = new AbortController();
-  #sending: Promise<void> | undefined;
+  #sending: Promise<boolean> | undefined;
 
   constructor(options: QueueUpdatesOptions) {
     this.#options = options;
@@ -56,8 +56,8 @@ export class QueueUpdates {
     return this.#waiting.length === 0;
   }
 
-  /** Resolves when everything was sent, or has failed for now. */
-  add(owner: Owner, update: Update): Promise<void> {
+  /** Resolves when everything was sent, or has failed for now. @returns false if an update was dropped */
+  add(owner: Owner, update: Update): Promise<boolean> {
     this.count += 1;
     const last = this.#waiting.at(-1);
     const merges = last !== undefined && isSame(last.owner, owner) && isPlace(last.update) && isPlace(update);
@@ -74,12 +74,12 @@ export class QueueUpdates {
     return this.#waiting.splice(0).flatMap((one) => (isSame(one.owner, owner) ? one.update : []));
   }
 
-  send(): Promise<void> {
+  send(): Promise<boolean> {
     this.#sending ??= this.#sendAll();
     return this.#sending;
   }
 
-  async #sendAll(): Promise<void> {
+  async #sendAll(): Promise<boolean> {
     // One press may add several updates.
     await Promise.resolve();
     let hasDropped = false;
@@ -102,5 +102,6 @@ export class QueueUpdates {
     }
     this.#sending = undefined;
     if (this.isEmpty) this.#options.onSent(hasDropped);
+    return !hasDropped;
   }
 }

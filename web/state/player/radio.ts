@@ -34,9 +34,9 @@ export async function startSongRadio(song: SongJson): Promise<void> {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);
   if (!isPlaying.peek()) toggle();
-  await queueSync.update({ clear: true, source: withShortHref(sourceOf(beginning)) });
+  const isAccepted = await queueSync.update({ clear: true, source: withShortHref(sourceOf(beginning)) });
   await queueSync.fetchShown();
-  navigate(hrefOf(beginning));
+  if (isAccepted) navigate(hrefOf(beginning));
 }
 
 /** Has the upcoming songs chosen again, for example after a like. @param far from 0, close to the seeds, to 100 */

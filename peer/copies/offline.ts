@@ -113,8 +113,9 @@ export class Offline {
         for (const { collection } of pins) await store.setCollection(collection, false);
       } else if (pins.length === 0) {
         if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
-        await this.#ensureFreePinSlot();
         this.#checkRoom(audios, await catalog.library());
+        // Freeing a slot may drop another pin, so it comes after every other reason to refuse.
+        await this.#ensureFreePinSlot();
         await store.setCollection({ kind: asked.kind, id }, true);
       }
 

@@ -11,6 +11,7 @@ const openPage = await webPage(
   'state/downloads/lists.ts',
   'state/downloads/owner.ts',
   'state/downloads/restored-playlists.ts',
+  'state/downloads/take-over.ts',
   'api/live.ts',
   'api/offline.ts',
   'api/session.ts',
@@ -127,4 +128,20 @@ t.test('a download keeps each song until the house has listed it, and then follo
   t.strictSame(await songsWith([]), ['heron', 'otter']);
   t.strictSame(await songsWith(['otter']), ['otter', 'heron']);
   t.strictSame(await songsWith([]), ['heron']);
+});
+
+t.test('a book that was downloaded from the new house keeps all its parts when the stores are merged', async (t) => {
+  const { web, store } = await phoneWith(t, []);
+  const to = web.owner.value;
+  const copied: string[] = [];
+  Object.assign(to.store, { all: async () => [['book', {}]], clear: async () => undefined });
+  const earlier = {
+    name: store.name,
+    get: async () => undefined,
+    set: async (kind: string) => void copied.push(kind),
+    lists: async () => [],
+  };
+
+  await Promise.all([web.takeOver({ to, store: earlier }), pass()]);
+  t.strictSame(copied.sort(), ['audio', 'chapters', 'covers', 'list', 'lyrics']);
 });

@@ -25,7 +25,7 @@ export async function offersFor(to: Owner): Promise<Offer[]> {
 export async function takeOver({ to, store }: Offer): Promise<void> {
   if (!(await isAtHome(to))) return;
 
-  for (const kind of ['audio', 'covers', 'lyrics', 'list'] as const)
+  for (const kind of ['audio', 'covers', 'lyrics', 'chapters', 'list'] as const)
     for (const [id, value] of await to.store.all(kind))
       if (!(await store.get(kind, id))) await store.set(kind, id, value);
 

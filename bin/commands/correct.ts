@@ -1,16 +1,19 @@
 // Corrects tags for the whole network, without modifying any file.
+import type { AlbumJson } from '../../lib/api/library.ts';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
+import { fail } from '../exit.ts';
 import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { wholeNumber } from '../options/whole-number.ts';
-import { plural, printable } from '../output/text.ts';
+import { plural, printable, quoted } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
 import { program } from '../program.ts';
+import { albumOrSong } from '../resolve/album-or-song.ts';
 import { selectSongs } from '../resolve/selection.ts';
 
 export interface CorrectOptions extends ProfileOptions {
@@ -36,11 +39,47 @@ export async function correct(words: readonly string[], options: CorrectOptions)
   if (words.length === 0 && !undo && !hasEdits) return list(client, options);
   checkUsage(words, { undo, hasEdits });
 
+  const { isSong, albums } = await albumOrSong(client, words);
+  if (!isSong) return refuseAlbums(words, albums, options);
+
   const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false }, 'change');
   checkSelection(songs, options);
 
-  if (undo) return undoEdits(client, songs, options);
-  return applyEdits(client, { words, songs, fields }, options);
+  await (undo ? undoEdits(client, songs, options) : applyEdits(client, { words, songs, fields }, options));
+
+  const largerAlbums = albums.filter((album) => album.songs > 1 && suitsAlbum(album, options));
+  for (const album of largerAlbums) process.stderr.write(`${albumAdvice(album, options)}\n`);
+}
+
+const VALUE_OPTIONS = ['title', 'artist', 'album', 'genre', 'track', 'year', 'cover', 'profile'] as const;
+
+/** Writes an `edit` command that can be pasted into a shell. */
+function editCommand(words: readonly string[], options: CorrectOptions): string {
+  const values = VALUE_OPTIONS.flatMap((name) => {
+    const value = options[name];
+    return value === undefined ? [] : [`--${name}`, [value].flat().join(' ')];
+  });
+  const flags = (['undo', 'json'] as const).filter((name) => options[name]).map((name) => `--${name}`);
+  return printable([program, 'edit', ...[...words, ...values, ...flags].map((word) => quoted(word))].join(' '));
+}
+
+const suitsAlbum = ({ songs }: AlbumJson, { title, track }: CorrectOptions): boolean =>
+  songs === 1 || (title === undefined && track === undefined);
+
+function albumAdvice({ id, name, artist, songs }: AlbumJson, options: CorrectOptions): string {
+  const album = printable(`${name}${artist ? ` by ${artist}` : ''} (${plural(songs, 'song')})`);
+  return `For the whole album ${album}, run: ${editCommand([id], options)}`;
+}
+
+/** An error's message is one line, so the commands are printed after it. */
+function refuseAlbums(words: readonly string[], albums: readonly AlbumJson[], options: CorrectOptions): void {
+  const reason = printable(`'${words.join(' ')}' matches an album rather than a song, so nothing was changed`);
+  const advice = albums.every((album) => suitsAlbum(album, options))
+    ? albums.map((album) => albumAdvice(album, options))
+    : ["--title and --track need a song's title or ID. To rename an album, use --album."];
+
+  fail(new PeerError('BAD_USAGE', reason), { debug: false });
+  process.stderr.write(`${advice.join('\n')}\n`);
 }
 
 async function readFields({ title, artist, album, genre, track, year, cover }: CorrectOptions): Promise<Fields> {
@@ -68,7 +107,7 @@ function checkUsage(words: readonly string[], { undo, hasEdits }: { undo: boolea
   if (!undo && !hasEdits)
     throw new PeerError(
       'BAD_USAGE',
-      `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
+      `specify what to change, for example: ${editCommand(words, {})} --title …`,
     );
 }
 
@@ -106,11 +145,12 @@ async function applyEdits(
   const changes = givenFields(fields).map(([field, value]) =>
     field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`),
   );
-  const selector = ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ');
+  const selector = ids.length === 1 ? ids.map((id) => id.slice(0, 8)) : words;
+  const undo = editCommand(selector, { undo: true, profile: options.profile });
   tellWritten(
     options,
     { ...written, songs: ids },
-    `Updated ${named(songs)} for everyone: ${changes.join(', ')}. To undo, run: ${program} edit ${selector} --undo`,
+    `Updated ${named(songs)} for everyone: ${changes.join(', ')}. To undo, run: ${undo}`,
   );
 }
 

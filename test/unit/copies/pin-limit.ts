@@ -30,7 +30,7 @@ t.test("a deleted album's pin only makes way for a pin that is accepted", async 
   } as unknown as OfflineOptions);
   const pinned = (): string[] => [...pins].filter((id) => !id.startsWith('kept'));
 
-  await t.rejects(offline.set(album('large'), true), { reason: 'noSpaceForCopies' });
+  await t.rejects(offline.set(album('large'), true), { message: /these songs need/ });
   t.strictSame(pinned(), ['deleted']);
 
   await offline.set(album('small'), true);

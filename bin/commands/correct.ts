@@ -105,10 +105,7 @@ function checkUsage(words: readonly string[], { undo, hasEdits }: { undo: boolea
   if (undo && hasEdits)
     throw new PeerError('BAD_USAGE', "--undo reverts all your edits and can't be combined with new ones");
   if (!undo && !hasEdits)
-    throw new PeerError(
-      'BAD_USAGE',
-      `specify what to change, for example: ${editCommand(words, {})} --title …`,
-    );
+    throw new PeerError('BAD_USAGE', `specify what to change, for example: ${editCommand(words, {})} --title …`);
 }
 
 function checkSelection(songs: readonly SongJson[], { title, track }: CorrectOptions): void {

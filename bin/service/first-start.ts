@@ -5,8 +5,10 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { messageOf, PeerError } from '../../lib/errors.ts';
+import type { StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { stopPeer } from '../commands/stop.ts';
 import { USAGE } from '../exit.ts';
+import { droppedText } from '../start/plan-lines.ts';
 import type { Account } from './account.ts';
 import { reasonIn } from './failure.ts';
 import type { Job } from './job.ts';
@@ -19,7 +21,7 @@ export interface FirstStart {
   readonly networkKey: string | Uint8Array | undefined;
 }
 
-/** @returns the peer's warnings
+/** @returns the peer's warnings, and a line for each folder that it stopped sharing
  *  @throws PeerError with the peer's own reason */
 export async function firstStart(job: Job, { account, folders, args, networkKey }: FirstStart): Promise<string[]> {
   const [node = '', ...script] = job.command;
@@ -51,6 +53,8 @@ export async function firstStart(job: Job, { account, folders, args, networkKey 
     const { event, what, why } = JSON.parse(line) as Partial<Record<string, string>>;
     if (event === 'trouble') warnings.push([what, why].filter(Boolean).join(': '));
     if (event !== 'ready') continue;
+
+    warnings.push(...(JSON.parse(line) as Pick<StartPlan, 'dropped'>).dropped.map(droppedText));
     // Windows has no SIGTERM.
     if (process.platform === 'win32')
       stopped = stopPeer(job.data).then(

@@ -74,7 +74,7 @@ export function jsonConsole(): Console {
   const print = (facts: object): void => void process.stdout.write(`${JSON.stringify(facts)}\n`);
   return {
     log: (event, facts) => print({ event, ...facts }),
-    ready: (peer) => print({ event: 'ready', peer: peer.core.id, name: peer.core.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused }),
+    ready: (peer) => print({ event: 'ready', peer: peer.core.id, name: peer.core.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused, dropped: peer.plan.dropped }),
     apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer.core, password) }),
     exposure: (exposure) => print({ event: 'exposure', ...exposure }),
     stopping: () => print({ event: 'stopping' }),

@@ -1,5 +1,6 @@
 // The lines of `start` that say what it shares, and which settings it took over from last time.
 import { displayPath } from '../../lib/system/path-bytes.ts';
+import type { DroppedFolder } from '../../peer/core/startup/folder-choice.ts';
 import type { SettingName, StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { program } from '../program.ts';
 import { formatBytes, printable, quoted } from '../output/text.ts';
@@ -29,6 +30,10 @@ export function planLines(plan: StartPlan): (readonly [heading: string, text: st
       `detected from the songs you shared before upgrading; to change them, see: ${program} folders --help`,
     ]);
   }
+
+  for (const folder of plan.dropped) lines.push(['', droppedText(folder)]);
+  if (settings.speaker) lines.push(['speaker', 'on; to turn it off, start with --no-speaker']);
+
   if (reused.length > 0) {
     const described: Record<SettingName, string> = {
       folders: 'folders',
@@ -43,6 +48,13 @@ export function planLines(plan: StartPlan): (readonly [heading: string, text: st
     lines.push(['', `to go back to the defaults, run: ${program} start --reset ${words}`]);
   }
   return lines;
+}
+
+export function droppedText({ path, isMissing, except }: DroppedFolder): string {
+  const rest = except.length > 0 ? `, apart from ${folderList(except)}` : '';
+  const when = isMissing ? " once it's back" : '';
+  const command = `${program} folders add ${printable(quoted(path))}`;
+  return `stopped sharing ${folderList([path])}${rest}; to share it again${when}, run: ${command}`;
 }
 
 function folderList(folders: readonly string[]): string {

@@ -4,9 +4,10 @@ import { dirname, resolve } from 'node:path';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
-import { lookUpFolder, lookUpRealPath, NO_ANSWER } from '../../../storage/gate/look-up.ts';
+import { lookUpFolder, lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
+import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';
 import type { StartSettings } from '../settings/settings-format.ts';
 
 export type KnownPaths = Pick<FileStore, 'paths' | 'hasFilesIn'>;
@@ -33,6 +34,15 @@ export interface FolderChoice {
   readonly suggestedFolder?: string | undefined;
 }
 
+/** A folder that the last run shared, and this one doesn't. */
+export interface DroppedFolder {
+  readonly path: string;
+  /** It can't be found now, so it can't be shared again until it is back. */
+  readonly isMissing: boolean;
+  /** The folders inside it that are still shared. */
+  readonly except: readonly string[];
+}
+
 interface Folder {
   readonly path: string;
   /** The path with its links resolved. If they can't be followed now, it is the last known one. */
@@ -54,6 +64,34 @@ export async function chooseFolders(request: FolderRequest): Promise<FolderChoic
   return { ...choice, paths: [...choice.paths, ...added.map(({ path }) => path)] };
 }
 
+/** The folders that stop being shared if `paths` are shared from now on. */
+export async function droppedFolders(paths: readonly string[], request: FolderRequest): Promise<DroppedFolder[]> {
+  if (request.given === undefined && !request.reset) return [];
+  const shared = await inspect(paths, request);
+  const dropped: DroppedFolder[] = [];
+
+  for (const old of await previousFolders(shared, request)) {
+    if (old.isUnknown || (await isCovered(old, shared))) continue;
+    const except = shared.filter(({ realPath }) => isBelow(realPath, old.realPath)).map(({ path }) => path);
+    dropped.push({ path: old.path, isMissing: !old.exists, except });
+  }
+  return dropped;
+}
+
+async function previousFolders(shared: readonly Folder[], request: FolderRequest): Promise<Folder[]> {
+  const { folders, addedFolders: added = [] } = request.last;
+  if (folders !== undefined) return inspect([...folders, ...added], request);
+  // The first releases didn't record their folders. A share that hangs while they are inferred mustn't stop a start.
+  return inferOutside(shared, await foldersWithFiles(request), request).catch(() => []);
+}
+
+/** A parent doesn't cover a folder that its scan leaves out, such as a hidden one. */
+async function isCovered(folder: Folder, shared: readonly Folder[]): Promise<boolean> {
+  for (const parent of shared.filter((one) => contains(one, folder.realPath)))
+    if (!folder.exists || (await isSharedWith(folder.realPath, { root: parent.realPath }))) return true;
+  return false;
+}
+
 const addedFolders = (request: FolderRequest): Promise<Folder[]> =>
   inspect(request.reset ? [] : (request.last.addedFolders ?? []), request);
 
@@ -65,6 +103,8 @@ async function chooseStartFolders(request: FolderRequest): Promise<FolderChoice>
   if (last.folders === undefined) return firstChoice(request);
 
   const remembered = await inspect(last.folders, request);
+  if (await isOnlyDefault(remembered, request)) return choiceOf('default', remembered, []);
+
   const choice = await keepingSongs('remembered', remembered, request);
   const typos = remembered.filter(({ isUnknown }) => isUnknown);
   if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
@@ -77,6 +117,13 @@ async function chooseStartFolders(request: FolderRequest): Promise<FolderChoice>
     remembered.filter(({ isUnknown }) => !isUnknown),
     warnings,
   );
+}
+
+/** Whether the remembered folders are what a reset would choose anyway. */
+async function isOnlyDefault([folder, another]: readonly Folder[], request: FolderRequest): Promise<boolean> {
+  if (!folder?.exists || another || request.last.addedFolders?.length) return false;
+  const standard = await unlessStalled(request.defaultFolder(), () => true);
+  return typeof standard === 'string' && resolve(standard) === folder.path;
 }
 
 /** If one of the folders looks mistyped, adds whatever was shared before. The doubtful one stays in the list, since it may be a

@@ -1,6 +1,12 @@
 // Works out the settings of a run: what was asked for, else what the last start used, else the default.
 import { PeerError } from '../../../lib/errors.ts';
-import { chooseFolders, type FolderSource, type KnownPaths } from './folder-choice.ts';
+import {
+  chooseFolders,
+  type DroppedFolder,
+  droppedFolders,
+  type FolderSource,
+  type KnownPaths,
+} from './folder-choice.ts';
 import type { StartSettings } from '../settings/settings-format.ts';
 
 export type SettingName = Exclude<keyof StartSettings, 'addedFolders' | 'realPaths'>;
@@ -20,6 +26,7 @@ export interface StartPlan {
   /** The paths to scan. */
   readonly folders: readonly string[];
   readonly folderSource: FolderSource;
+  readonly dropped: readonly DroppedFolder[];
   readonly suggestedFolder?: string | undefined;
   readonly warnings: readonly string[];
 }
@@ -27,13 +34,10 @@ export interface StartPlan {
 /** @throws PeerError BAD_USAGE */
 export async function planStart(request: StartRequest, last: StartSettings, known: KnownPaths): Promise<StartPlan> {
   const { reset = [], defaultFolder = async () => undefined } = request;
-  const { source, paths, remember, suggestedFolder, warnings } = await chooseFolders({
-    given: request.folders,
-    reset: reset.includes('folders'),
-    last,
-    known,
-    defaultFolder,
-  });
+  const folderRequest = { given: request.folders, reset: reset.includes('folders'), last, known, defaultFolder };
+  const { source, paths, remember, suggestedFolder, warnings } = await chooseFolders(folderRequest);
+  const dropped = await droppedFolders(paths, folderRequest);
+
   const reused: SettingName[] = source === 'remembered' ? ['folders'] : [];
   const choose = <Name extends SettingName>(name: Name): StartSettings[Name] | undefined => {
     const given: StartSettings[Name] = (request as StartSettings)[name];
@@ -54,5 +58,5 @@ export async function planStart(request: StartRequest, last: StartSettings, know
     throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
   // The sound card stays remembered while the speaker is off, but is not in use.
   const inUse = reused.filter((name) => name !== 'soundCard' || settings.speaker);
-  return { settings, reused: inUse, folders: paths, folderSource: source, suggestedFolder, warnings };
+  return { settings, reused: inUse, folders: paths, folderSource: source, dropped, suggestedFolder, warnings };
 }

@@ -75,7 +75,9 @@ t.test('a plain start shares the same songs under the same name, says so, and su
   t.same(typo.titles, ['nas', 'usb']);
   t.match(typo.output, /can't find a folder at .*ubs/);
 
-  t.same((await start(['nas'])).titles, ['nas'], 'folders that are given replace the old ones');
+  const replaced = await start(['nas']);
+  t.same(replaced.titles, ['nas'], 'folders that are given replace the old ones');
+  t.match(replaced.output, /stopped sharing .*usb; to share it again, run: .* folders add .*usb/);
   const reset = await start(['--reset', 'all'], { signals: 2 });
   t.same(reset.titles, ['Music']);
   t.notMatch(reset.output, /kitchen/);

@@ -8,7 +8,7 @@ const [HERE, NAMED, LAN, VPN] = ['127.0.0.1', 'sp-1a2b3c4d.local', '192.168.1.20
 const LOGIN = '/login?token=secret';
 
 const FIRST: Heading = {
-  plan: { settings: {}, reused: [], folders: ['/music'], folderSource: 'default', warnings: [] },
+  plan: { settings: {}, reused: [], folders: ['/music'], folderSource: 'default', dropped: [], warnings: [] },
   house: { name: 'home', isOpen: false },
   addresses: { here: HERE, named: NAMED, lan: LAN, vpn: [VPN] },
   port: { number: 7700, defaultRefusal: undefined },
@@ -50,4 +50,19 @@ t.test('a server, or any computer over SSH, is opened from another device', asyn
   t.notOk(hasBrowser({ SSH_CONNECTION: '192.168.1.9 50000 192.168.1.20 22' }, 'darwin'));
   t.ok(hasBrowser({ WAYLAND_DISPLAY: 'wayland-0' }, 'linux'));
   t.ok(hasBrowser({}, 'win32'));
+});
+
+t.test('the heading names each folder that is no longer shared, and says when the speaker is on', async (t) => {
+  const textOf = (plan: Partial<Heading['plan']>) =>
+    headingLines({ ...FIRST, plan: { ...FIRST.plan, ...plan } })
+      .map((line) => line.join(' '))
+      .join('\n');
+  const dropped = [
+    { path: '/old music', isMissing: false, except: ['/old music/Rock'] },
+    { path: '/usb', isMissing: true, except: [] },
+  ];
+  t.match(textOf({ dropped }), /sharing .old music, apart from .*Rock; .* folders add ['"].old music['"]\n/);
+  t.match(textOf({ dropped }), /stopped sharing .usb; to share it again once it's back/);
+  t.match(textOf({ settings: { speaker: true } }), /^speaker on/m);
+  t.notMatch(textOf({}), /stopped|speaker/);
 });

@@ -180,3 +180,29 @@ t.test('music folders are not guessed while their share hangs', async (t) => {
   clearInterval(skipping);
   share.resume();
 });
+
+t.test('a start names the folders that it stops sharing, unless a parent still shares them', async (t) => {
+  const { start, at, editSettings } = computer(t, ['a/rock/1.mp3', 'a/.hidden/2.mp3', 'b/3.mp3'], ['Music/4.mp3']);
+  const dropped = async (request: StartRequest) => (await start(request)).dropped;
+  const folder = (path: string, ...except: string[]) => ({ path: at(path), isMissing: false, except: except.map(at) });
+  t.strictSame(await dropped({ folders: ['a'] }), [folder('b')], 'even if no folders were recorded');
+  t.strictSame(await dropped({ folders: ['a/rock', 'a/.hidden'] }), [folder('a', 'a/rock', 'a/.hidden')]);
+  t.strictSame(await dropped({ folders: ['a'] }), [folder('a/.hidden')]);
+  t.strictSame(await dropped({}), []);
+  t.strictSame(await dropped({ folders: ['typo'] }), [], 'a typo drops nothing');
+  t.strictSame(await dropped({ folders: ['a', 'b'] }), [], 'and was never shared');
+
+  editSettings({ folders: [at('a')], addedFolders: [at('b')] });
+  t.strictSame(await dropped({ folders: ['Music'] }), [folder('a')], 'an added folder stays');
+  rmSync(at('b'), { recursive: true });
+  t.strictSame(await dropped({ reset: ['folders'] }), [{ ...folder('b'), isMissing: true }]);
+});
+
+t.test('the default folder is not a setting that is reused', async (t) => {
+  const { start, at, editSettings } = computer(t, [], ['Music/1.mp3', 'b/2.mp3']);
+  await start();
+  t.has(await start(), { folders: ['Music'] });
+  t.strictSame((await start()).reused, []);
+  editSettings({ folders: [at('Music')], addedFolders: [at('b')] });
+  t.strictSame((await start()).reused, ['folders']);
+});

@@ -52,6 +52,12 @@ function unreadableJson(subfolders: readonly Problem[]): Pick<FolderJson, 'moreU
   return { unreadable, moreUnreadable: subfolders.length - unreadable.length };
 }
 
+const sharedByParent = (subject: string, parent: string): PeerError =>
+  new PeerError('BAD_USAGE', `${subject} shared as part of ${parent}; to stop that, remove that folder`, {
+    reason: 'sharedByParent',
+    values: { parent },
+  });
+
 export class MusicFolders {
   readonly #options: MusicFoldersOptions;
   #paths: readonly string[];
@@ -116,19 +122,19 @@ export class MusicFolders {
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async remove(typed: string): Promise<FolderJson[]> {
     const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
-    await this.#queue.run(async () => {
+    const sharedAbove = await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
-      if (parent)
-        throw new PeerError(
-          'BAD_USAGE',
-          `${displayPath(path)} is shared as part of ${parent}; remove that folder first`,
-          { reason: 'sharedByParent', values: { parent } },
-        );
-      if (!(await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath))
+      const isListed = (await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath);
+      if (!isListed && parent) throw sharedByParent(`${displayPath(path)} is`, parent);
+      if (!isListed)
         throw new PeerError('NOT_FOUND', `${displayPath(path)} is not one of this computer's music folders`);
+
       await this.#save(realPath, { isShared: false });
+      return parent;
     });
+
     const link = await unlessStalled(this.rescan().then(() => this.#options.music.sharedAs(realPath)));
+    if (sharedAbove) throw sharedByParent(`${displayPath(path)} is off the list, but is still`, sharedAbove);
     if (link === undefined || link === NO_ANSWER) return this.list();
     throw new PeerError(
       'BAD_USAGE',

@@ -106,10 +106,16 @@ t.test('nested folders and links are never reported as unshared while they are s
   t.same(peer.core.folders.paths, [inner, outer]);
   await shares(peer, 'Inner', 'Outer');
   t.match(await run('folders', 'add', inner), { code: 1, stderr: `already shared as part of ${outer}` });
-  t.match(await run('folders', 'remove', inner), { code: 2, stderr: `is shared as part of ${outer}` });
 
   await peer.core.folders.remove(outer);
   await shares(peer, 'Inner');
+
+  await peer.core.folders.add(outer);
+  t.match(await run('folders', 'remove', inner), { code: 2, stderr: `is still shared as part of ${outer}` });
+  t.same(peer.core.folders.paths, [outer], 'an inner folder can be taken off the list');
+  t.match(await run('folders', 'remove', inner), { code: 2, stderr: `is shared as part of ${outer}` });
+  await peer.core.folders.remove(outer);
+  await peer.core.folders.add(inner);
 
   const extra = await folderWith(folders, 'extra', 'Extra');
   await symlink(inner, join(extra, 'shortcut'), 'junction');

@@ -5,6 +5,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { backupRootsIn, readIdentity, USER_DATA } from '../../storage/backup-disk/layout.ts';
+import { isBelow } from '../../storage/scanner/folders/is-below.ts';
 import { Client } from '../client.ts';
 import { agrees, askYesOrNo, confirm } from '../confirm.ts';
 import { FAILED } from '../exit.ts';
@@ -68,6 +69,15 @@ async function chooseWithData(client: Client): Promise<boolean> {
   );
 }
 
+/** This only warns, because scripts for earlier releases may rely on such a folder being accepted. */
+async function warnIfInMusicFolder(client: Client, folder: string): Promise<void> {
+  const music = (await client.api('GET /api/folders')).find(({ path }) => folder === path || isBelow(folder, path));
+  if (music)
+    note(
+      `Warning: the backup is inside your music folder ${music.label}, so deleting that folder would delete it too.`,
+    );
+}
+
 export async function add(typed: string, options: Options): Promise<void> {
   if (typed === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
@@ -86,6 +96,8 @@ export async function add(typed: string, options: Options): Promise<void> {
     note(`The playlists, likes and history could not be saved (${data.error}).`);
     process.exitCode = FAILED;
   }
+
+  if (!before) await warnIfInMusicFolder(client, folder);
 
   if (options.json) return print(JSON.stringify(disk));
   await printDisks(client, [disk]);

@@ -1,9 +1,10 @@
 // The state of each backup disk, and what it needs from a person.
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
-import { diskProblems } from '../../lib/problems/backups.ts';
+import { diskProblems, isOnMusicDisk } from '../../lib/problems/backups.ts';
 import type { Detected, DiskProblemKind } from '../../lib/problems/kinds.ts';
 import { program } from '../program.ts';
+import { SHARE_AGAIN } from './left-out.ts';
 import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
 export type Paint = (line: string) => string;
@@ -73,13 +74,15 @@ function stateText(disk: DiskJson, self: string): string {
   }[disk.state];
 }
 
-function progressText({ state, songs, songsLeft, onlyThere, completeAtMs, canUnplug }: DiskJson): string {
+function progressText(disk: DiskJson): string {
+  const { state, songs, songsLeft, onlyThere, completeAtMs, canUnplug } = disk;
   const lastComplete = completeAtMs === null ? 'not complete yet' : `last complete on ${dateOf(completeAtMs)}`;
   const total = plural(songs + songsLeft, 'song');
   const share =
     onlyThere > 0 && songsLeft === 0 ? `this library's ${total}` : `${songs.toLocaleString('en')} of ${total}`;
   const progress = `${share}, ${lastComplete}`;
-  return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
+  const unplugging = canUnplug && !isOnMusicDisk(disk) ? '; can be unplugged' : '';
+  return `${state === 'unrecognised' ? 'not recognised' : progress}${unplugging}`;
 }
 
 function userDataLines(disk: DiskJson, { self }: View): string[] {
@@ -98,11 +101,25 @@ function userDataLines(disk: DiskJson, { self }: View): string[] {
   return [`  Playlists and likes: ${text}`];
 }
 
-const heldLines = ({ heldSongs: songs }: DiskJson): string[] => [
-  `  It still keeps ${plural(songs, 'song')}, because most of its music was changed or deleted within a week.`,
+const heldDeletedLines = (songs: number, why: string): string[] => [
+  `  It still keeps ${plural(songs, 'song')}${why} changed or deleted within a week.`,
   `  To get them back: ${program} restore --from DISK --to DIR`,
-  `  If that was on purpose: ${program} empty-trash`,
 ];
+
+const heldLeftOutLines = (songs: number): string[] => [
+  `  It still keeps ${plural(songs, 'song')} that ${songs === 1 ? 'is' : 'are'} no longer shared.`,
+  `  ${SHARE_AGAIN}`,
+];
+
+function heldLines({ heldSongs, heldLeftOut = 0 }: DiskJson): string[] {
+  const deleted = heldSongs - heldLeftOut;
+  const why = heldLeftOut === 0 ? ', because most of its music was' : ` that ${deleted === 1 ? 'was' : 'were'}`;
+  return [
+    ...(heldLeftOut > 0 ? heldLeftOutLines(heldLeftOut) : []),
+    ...(deleted > 0 ? heldDeletedLines(deleted, why) : []),
+    `  If that was on purpose: ${program} empty-trash`,
+  ];
+}
 
 const cannotTellLines = ({ name, computer }: DiskJson): string[] => [
   `Can't tell whether ${printable(name)} and the music are on separate disks, so it doesn't count yet.`,

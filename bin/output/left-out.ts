@@ -1,4 +1,4 @@
-// Texts about folders that are left out of a music folder.
+// Texts about folders that are left out of a music folder, and songs that are no longer shared.
 import type { FolderJson } from '../../lib/api/computer.ts';
 import { program } from '../program.ts';
 import { plural, printable } from './text.ts';
@@ -16,5 +16,10 @@ export const applyIgnoreAdvice = (): string => `To stop sharing the songs that m
 export const heldSongsText = (songs: number): string =>
   `still sharing ${plural(songs, 'song')} that an ignore file leaves out; to review and confirm, run: ${program} status --files`;
 
-export const leftOutSongsText = (songs: number): string =>
-  `${plural(songs, 'song')} left out rather than deleted; for details, run on their computer: ${program} status --files`;
+export const SHARE_AGAIN = `To share a folder again, run this on its computer: ${program} folders add DIR`;
+
+export const leftOutSongsLines = (songs: number): string[] => [
+  `${plural(songs, 'song')} no longer shared, but not deleted`,
+  SHARE_AGAIN,
+  `To see what a music folder leaves out, run this on its computer: ${program} status --files`,
+];

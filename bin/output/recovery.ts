@@ -43,12 +43,12 @@ export function deletedSongsText(
     { name: 'DELETED', share: 0 },
     { name: 'COPY', share: 0 },
   ];
-  const rows = songs.map(({ title, artist, album, format, deletedAtMs, copy, tagsOnly }) => [
+  const rows = songs.map(({ title, artist, album, format, deletedAtMs, copy, tagsOnly, isLeftOut }) => [
     title,
     artist || '-',
     album || '-',
     `${format.toUpperCase()}${tagsOnly ? ' tags' : ''}`,
-    `${formatAge(Date.now() - deletedAtMs)} ago`,
+    isLeftOut ? 'no longer shared' : `${formatAge(Date.now() - deletedAtMs)} ago`,
     COPIES[copy],
   ]);
   return table(columns, rows, look).join('\n');

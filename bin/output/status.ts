@@ -13,7 +13,7 @@ import { wrapped } from './doctor.ts';
 import { remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
-import { leftOutSongsText } from './left-out.ts';
+import { leftOutSongsLines } from './left-out.ts';
 import { otherFilesLines } from './other-files.ts';
 import { problemLines, type Report, type Section } from './problems.ts';
 import { lastVerifiedText } from './verification.ts';
@@ -176,9 +176,10 @@ export function roleTable(roles: readonly RoleJson[], { width, colors }: { reado
 function trashLines({ trash }: StatusJson): string[] {
   if (!trash?.songs) return [];
   const { songs, wipedTags = 0, leftOut } = trash;
+  const deleted = songs - wipedTags - (leftOut?.inTrash ?? leftOut?.songs ?? 0);
   return [
-    ...(songs > wipedTags ? [plural(songs - wipedTags, 'deleted song')] : []),
-    ...(leftOut ? [leftOutSongsText(leftOut.songs)] : []),
+    ...(deleted > 0 ? [plural(deleted, 'deleted song')] : []),
+    ...(leftOut ? leftOutSongsLines(leftOut.songs) : []),
   ];
 }
 

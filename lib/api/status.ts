@@ -288,8 +288,11 @@ const TrashStatusSchema = object(
   },
   {
     leftOut: {
-      ...object({ songs: count, atMs: count }),
-      description: 'Songs that were left out of a music folder in the past week, rather than deleted',
+      ...object(
+        { songs: count, atMs: count },
+        { inTrash: { ...count, description: "Their number in the trash, where a cue sheet's tracks count as one" } },
+      ),
+      description: 'Songs in the trash whose files were not deleted, but are no longer shared',
     },
   },
 );

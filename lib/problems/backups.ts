@@ -18,6 +18,9 @@ function* obstaclesOf(disk: DiskJson, hasUnsafeSongs: boolean): Iterable<DiskPro
   if (state === 'paused' && hasUnsafeSongs && !isShared) yield 'disk-paused';
 }
 
+/** Whether a backup is known to be on the music's own disk, which nobody should be invited to unplug. */
+export const isOnMusicDisk = ({ isSameDisk, mayBeSeparate }: DiskJson): boolean => isSameDisk && !mayBeSeparate;
+
 export function diskProblems(disk: DiskJson, hasUnsafeSongs: boolean): Detected<DiskProblemKind>[] {
   const kinds = [...obstaclesOf(disk, hasUnsafeSongs)];
   const data = disk.state === 'unrecognised' ? undefined : disk.userData;

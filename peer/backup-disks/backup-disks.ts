@@ -7,6 +7,7 @@
 // the choice to save user data on it. To "claim" a disk is to become the one computer that writes to it.
 import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
+import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Task } from '../../lib/async/task.ts';
@@ -24,6 +25,8 @@ import { unlessStalled } from '../../storage/gate/look-up.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import { reasonOf } from '../../storage/disks/disk-error.ts';
 import type { StoredNames } from '../copies/names/stored-names.ts';
+import { leftOutIn } from '../copies/trash/mass-deletions.ts';
+import type { Trash } from '../copies/trash/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
 import { ConnectedDisk, type ConnectedDiskOptions } from './connected-disk.ts';
@@ -54,7 +57,7 @@ const PUBLISH_DELAY_MS: Millis = 200;
 /** Publishing rests in proportion to the time spent counting. A count that takes longer has mostly been waiting. */
 const COUNT_MS_MAX: Millis = 500;
 
-type Parts = ConnectedDiskOptions &
+type Parts = { readonly trash: Pick<Trash, 'massDeletion' | 'songs'> } & ConnectedDiskOptions &
   FinderOptions &
   LibrarySourceOptions &
   KnownNamesOptions &
@@ -204,7 +207,7 @@ export class BackupDisks extends EventEmitter<Events> {
   /** Describes all disks of the house. `backupDisk` sums up the shown one, unless it is paused or was last connected to
    *  another computer. */
   get json(): Required<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>> {
-    const backupDisks = this.reports.all;
+    const backupDisks = this.reports.all.map((disk) => this.#withHeldLeftOut(disk));
     const shown = backupDisks.find(({ id, computer }) => id === this.shown?.id && computer.id === this.#options.self);
     if (!shown || shown.state === 'paused') return { backupDisks, backupDisk: null };
 
@@ -212,6 +215,14 @@ export class BackupDisks extends EventEmitter<Events> {
     if (isConnectedState(state))
       return { backupDisks, backupDisk: { state: isSameDisk ? 'same-disk' : 'connected', seenAtMs, onlyThere: 0 } };
     return { backupDisks, backupDisk: { state: state === 'overdue' ? state : 'unplugged', seenAtMs, onlyThere } };
+  }
+
+  /** A disk only reports how many songs it holds back, so the trash has to tell why they left the library. */
+  #withHeldLeftOut(disk: DiskJson): DiskJson {
+    if (disk.heldSongs === 0) return disk;
+    const { songs, massDeletion } = this.#options.trash;
+    const heldLeftOut = Math.min(leftOutIn(songs)?.songs ?? 0, disk.heldSongs - (massDeletion?.songs ?? 0));
+    return heldLeftOut > 0 ? { ...disk, heldLeftOut } : disk;
   }
 
   /** Whether any disk of the house may have this audio. */

@@ -19,11 +19,11 @@ interface TrashContents {
   readonly leftOut: ReturnType<typeof leftOutIn>;
 }
 
-export function trashContentsOf({ trash }: Session, uploads: TrashedUploads, clock: Clock): TrashContents {
+export function trashContentsOf({ trash }: Session, uploads: TrashedUploads): TrashContents {
   const undoneUploads = new Map(uploads.map(({ id, computer }) => [id, computer]));
   const { massDeletion } = trash;
   const deleted = trash.songs.filter(({ id }) => !undoneUploads.has(id));
-  return { deleted, undoneUploads, massDeletion, leftOut: leftOutIn(deleted, clock.wall()) };
+  return { deleted, undoneUploads, massDeletion, leftOut: leftOutIn(deleted) };
 }
 
 export function trashStatus(
@@ -40,6 +40,6 @@ export function trashStatus(
     onlyHere: deletedOnlyHere.length + uploadsOnlyHere.length,
     wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
     massDeletion: (mayCountUploads ? massDeletionIn(deleted, clock.wall()) : massDeletion) ?? null,
-    ...(leftOut && { leftOut }),
+    ...(leftOut && { leftOut: { ...leftOut, inTrash: deleted.filter(({ isLeftOut }) => isLeftOut).length } }),
   };
 }

@@ -18,7 +18,7 @@ interface Context {
 const hasCopy = ({ copiers, isUnplugged = false }: DeletedSong): boolean => copiers.length > 0 || isUnplugged;
 
 function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJson {
-  const { id, deletedAtMs, bytes, copiers, vanished, wipedTags: tags } = song;
+  const { id, deletedAtMs, bytes, copiers, vanished, isLeftOut, wipedTags: tags } = song;
   const entry = library.entry(id);
   // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
   const track = library.entriesOf(id).find((each) => each.is('cueTrack'));
@@ -36,6 +36,7 @@ function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJ
     copy: copiers.some(isOnline) ? 'online' : hasCopy(song) ? 'offline' : 'none',
     replaced: vanished === 0 && !tags,
     tagsOnly: tags !== undefined,
+    ...(isLeftOut && { isLeftOut }),
   };
 }
 

@@ -3,8 +3,8 @@
 //
 // This file writes the owner's record, in the same batch that removes the holding, and removes it when that file or
 // track returns. A record's flags say how the file went:
-// - `isLeftOut`: the file is still on disk, but a rule of the scanner excludes it. It raises no warning about deleted
-//   songs.
+// - `isLeftOut`: the file is still on disk, but a rule of the scanner excludes it, or its music folder is no longer
+//   shared. It raises no warning about deleted songs.
 // - `isKept`: the file is no longer shared, but still exists, as in a backup (see KEPT).
 // - `wasPart`: the file was one of several songs with the same tags and length, such as the parts of an audiobook.
 //   Without the flag, the last remaining part would pass for its replacement.

@@ -76,9 +76,11 @@ export class House {
     return this.start(computer, network === 0 ? undefined : this.joinCode(network));
   }
 
-  async start(computer: string, networkKey?: string): Promise<void> {
+  /** @param folder the music folder, if not the computer's usual one */
+  async start(computer: string, networkKey?: string, folder?: string): Promise<void> {
     const home = this.homeOf(computer);
     const peer = await startPeer(home, {
+      folders: [folder ?? home.music],
       name: computer,
       network: this.#networks[0]?.name,
       networkKey,

@@ -78,6 +78,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'restartAll',
       'restoreCopies',
       'playEverything',
+      'startWithAnotherFolder',
       'mergeByMistake',
       'addStation',
       'backUp',

@@ -10,6 +10,7 @@ import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
 import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { dataFolder } from '../../options/data-folder.ts';
+import { SHARE_AGAIN } from '../../output/left-out.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
 import { print } from '../../output/print.ts';
 import {
@@ -35,6 +36,7 @@ interface Selection {
   readonly inPlace?: true;
 }
 
+const NOT_DELETED = `Songs that are no longer shared don't need to be restored.\n${SHARE_AGAIN}`;
 const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
 
 /** Describes songs that were put back as a finished restore, so that --json prints the same shape for both. */
@@ -100,7 +102,9 @@ async function restoreDeletedInPlace(client: Client, words: readonly string[], o
   }
 
   const isWholeTrash = words.length === 0 && uploaded.length === 0;
-  await runRestore(client, { songs: isWholeTrash ? undefined : checkedIds(rest), inPlace: true }, options);
+  await runRestore(client, { songs: isWholeTrash ? undefined : checkedIds(rest), inPlace: true }, options, (result) =>
+    isIncomplete(result) && rest.some(({ isLeftOut }) => isLeftOut) ? NOT_DELETED : undefined,
+  );
 }
 
 async function restoreDeletedToFolder(
@@ -166,10 +170,16 @@ function printDeleted(songs: readonly DeletedSongJson[], words: readonly string[
   if (songs.length === 0) return print('There are no songs in the trash.');
 
   print(deletedSongsText(songs, lookOf(process.stdout)));
+  const deleted = songs.filter(({ isLeftOut }) => !isLeftOut);
+  if (deleted.length < songs.length) print(`\n${NOT_DELETED}`);
+  if (deleted.length === 0) return;
+
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
   const command = printable([program, 'restore --deleted', ...words.map((word) => quoted(word)), where].join(' '));
-  const canRestore = songs.some(({ copy }) => copy !== 'none');
+  const canRestore = deleted.some(({ copy }) => copy !== 'none');
   print(
-    canRestore ? `\nTo restore the songs that have a copy, run: ${command}` : '\nNo copy of these songs was found.',
+    canRestore
+      ? `\nTo restore the songs that have a copy, run: ${command}`
+      : '\nNo copy of the deleted songs was found.',
   );
 }

@@ -36,7 +36,7 @@ export async function emptyTrash(
   const disks = (await client.api('GET /api/storage')).backupDisks ?? [];
   // A backup disk holds on to the songs of a mass deletion, even after the trash has stopped listing them.
   const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
-  const heldText = plural(held, 'deleted song');
+  const heldText = plural(held, disks.some(({ heldLeftOut }) => heldLeftOut) ? 'song' : 'deleted song');
 
   if (songs.length > 0) {
     const output = options.json ? process.stderr : process.stdout;

@@ -17,7 +17,7 @@ export interface DeletedSong {
   readonly isUnplugged?: boolean;
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
-  /** Its last file was not deleted, but a rule of the scanner now leaves it out of the library. */
+  /** Its last file was not deleted, but is no longer shared. */
   readonly isLeftOut?: boolean;
   /** The previous tags, if the song is still in the library and only they were wiped. */
   readonly wipedTags?: FileDescription['tags'] | undefined;
@@ -53,7 +53,7 @@ export function describeDeleted(
   return { id, deletedAtMs, bytes: Math.max(...files.map(sizeOf)), copiers: [...new Set(copiers)], vanished };
 }
 
-/** Whether the last of a song's files to go was left out by the scanner, rather than deleted. */
+/** Whether the last of a song's files to go was left out, rather than deleted. */
 export function wasLeftOut(holdings: readonly Holding[]): boolean {
   const files = holdings.map(({ description }) => description).filter(({ excerpt }) => !excerpt);
   const [last] = files.sort((a, b) => (b.goneAtMs ?? 0) - (a.goneAtMs ?? 0));

@@ -1,5 +1,5 @@
-// Finds the recent losses in the trash that people are told about: mass deletions, and songs that were left out, which
-// means that a rule of the scanner now skips their files.
+// Finds the losses in the trash that people are told about: mass deletions, and songs that were left out, which
+// means that their files still exist, but are no longer shared.
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { DeletedSong } from './deleted-song.ts';
 
@@ -38,13 +38,8 @@ export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): M
   return group.songs >= MASS_DELETION_SONGS ? group : undefined;
 }
 
-/** The songs that were recently left out of their music folders. @param songs the latest deletion first */
-export function leftOutIn(
-  songs: readonly DeletedSong[],
-  now: WallClock,
-): Omit<MassDeletion, 'withoutCopy'> | undefined {
-  const recent = songs.filter(
-    (song) => song.isLeftOut && song.vanished > 0 && now - song.deletedAtMs <= MASS_DELETION_SHOWN_MS,
-  );
-  return recent[0] && { songs: recent.reduce((sum, { vanished }) => sum + vanished, 0), atMs: recent[0].deletedAtMs };
+/** The songs in the trash that were left out, and when the last one was. @param songs the latest deletion first */
+export function leftOutIn(songs: readonly DeletedSong[]): Omit<MassDeletion, 'withoutCopy'> | undefined {
+  const found = songs.filter(({ isLeftOut, vanished }) => isLeftOut && vanished > 0);
+  return found[0] && { songs: found.reduce((sum, { vanished }) => sum + vanished, 0), atMs: found[0].deletedAtMs };
 }

@@ -9,7 +9,8 @@
 //
 // Any query for the age of a deletion may start its 30 days too; see `#startRetentionAndGetTime`.
 //
-// A song was "left out" if its file wasn't deleted, but a rule of the scanner now skips it.
+// A song was "left out" if its file wasn't deleted, but a rule of the scanner now skips it, or its music folder is no
+// longer shared. People read "no longer shared" for both.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';

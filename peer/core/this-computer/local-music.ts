@@ -16,9 +16,12 @@ import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { isOriginal } from '../../../storage/files/verify-original.ts';
+import { lookUpRealPath } from '../../../storage/gate/look-up.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
+import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
+import type { LossCause } from '../../../storage/scanner/known-files.ts';
 import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
 import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
@@ -41,6 +44,8 @@ import { ScanCompletion } from './scan-completion.ts';
 
 /** A rescan with no more files than a few albums is over before a notice would be of use. */
 const FEW_FILES = 50;
+/** The files of former music folders share one gate, so that a share that hangs is only waited for once. */
+const FORMER_FOLDERS = 'former music folders';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
@@ -175,11 +180,8 @@ export class OwnMusic implements MachineMusic {
       flawOf: (file) => this.foldersInBackups.flawOf(file, latest()?.catalog.current),
       onFound: (file) => this.#announceChange({ after: file }),
       onChanged: (before, after, _manifest, cause) => this.#announceChange({ before, after, ...cause }),
-      onLost: (file, cause) =>
-        this.#announceChange({
-          before: file,
-          ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause),
-        }),
+      onLost: async (file, cause) =>
+        this.#announceChange({ before: file, ...(await this.#causeOfLoss(file.path, cause)) }),
       onEntrance: (folder) => this.foldersInBackups.check(folder),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onHeld: (songs) => log('held-songs', { songs }),
@@ -446,6 +448,16 @@ export class OwnMusic implements MachineMusic {
       problems: this.#scanner.progress.problems,
       unreadableFolders: this.folderWarnings.length,
     });
+  }
+
+  /** Adds what the scanner can't know about a lost file: that it is in a backup, or in a former music folder. */
+  async #causeOfLoss(path: string, cause: LossCause | undefined): Promise<LossCause | undefined> {
+    if (this.foldersInBackups.stillHas(path, cause)) return { isKept: true };
+    if ((await this.#scanner.roots()).some((root) => isBelow(path, root))) return cause;
+
+    // A file that can't be found counts as deleted, so that removing a dead disk's folder still offers a restore.
+    const exists = (await lookUpRealPath(path, { group: FORMER_FOLDERS })) !== undefined;
+    return exists ? { ...cause, isLeftOut: true } : cause;
   }
 
   async #announceChange(change: ScanChange): Promise<void> {

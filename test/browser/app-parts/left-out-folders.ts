@@ -1,8 +1,9 @@
 // Folders that are left out of a music folder.
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 
@@ -42,4 +43,21 @@ appTest('songs that match an ignore file at startup stay until that is confirmed
   await page.getByText('hall shares 1 song').waitFor();
   await page.getByText('Still sharing 1 song').waitFor({ state: 'detached' });
   t.pass('the song and the question are gone');
+});
+
+appTest('the songs of a removed music folder are called no longer shared', async (t, watch) => {
+  const folders = await home(t);
+  await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
+  const hall = await computer(t, 'hall', folders);
+  await hall.api.act('playlists', { name: 'Mornings' });
+  await hall.run('backup-disk', 'add', join(dirname((await home(t)).music), 'RED'));
+  await settled(hall);
+  await hall.peer.core.folders.remove(folders.music);
+
+  const page = await watch.visit(`${hall.peer.httpUrl}/house`, { loginLink: hall.peer.loginLink() });
+  await page.getByText('RED still keeps 1 song that you no longer share').first().waitFor();
+  await page.getByText('1 song no longer shared').waitFor();
+  await page.getByRole('link', { name: 'Open Trash' }).first().click();
+  await page.getByText('No longer shared since').waitFor();
+  t.equal(await page.getByRole('button', { name: /^Put back/ }).count(), 0);
 });

@@ -1,10 +1,12 @@
-// Undoing uploads and putting songs back, through any computer that is on.
+// Undoing uploads, dropping a music folder, and putting songs back through any computer that is on.
+import { mkdirSync } from 'node:fs';
 import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, met, PROFILE } from '../checks.ts';
 import { takeAway } from '../drill.ts';
 import type { Model, Upload } from '../model.ts';
 import { BreachError } from '../rules.ts';
+import { switchOn } from './computers.ts';
 
 const withThrough = <Details extends { computer: string }>(model: Model, choices: readonly Details[]) =>
   withEach(choices, 'through', ({ computer }) => [computer, ...model.onlineOthersOf(computer).map(({ name }) => name)]);
@@ -66,6 +68,46 @@ export const TRASH_ACTIONS = {
       model.computer(computer).state = 'on';
       await house.start(computer);
       await met(world, { isRealTime: true });
+    },
+  }),
+
+  startWithAnotherFolder: action({
+    weight: 0,
+    // A scan from scratch would take a damaged file for a new song.
+    choices: (model) =>
+      ready(model).filter(({ computer }) => {
+        const files = model.originalsOn(computer);
+        return files.length > 0 && files.every(({ isIntact }) => isIntact);
+      }),
+    tell: ({ computer }) => `${computer} is started with another folder, and then with its own again.`,
+    async run(world, { computer }) {
+      const { house } = world;
+      const files = filesOn(world, computer);
+      const other = `${house.homeOf(computer).music} (audiobooks)`;
+      mkdirSync(other, { recursive: true });
+
+      const titlesDeleted = async (): Promise<string[]> =>
+        (await house.time.during(readTrash(house.client(computer)))).flatMap(({ title, isLeftOut }) =>
+          isLeftOut ? [] : title,
+        );
+      const before = await titlesDeleted();
+      await takeAway(world, computer, 'stop');
+      await house.start(computer, undefined, other);
+      world.model.computer(computer).state = 'on';
+      await met(world, { isRealTime: true });
+      await house.rescan(computer);
+      const { ownRegisters, catalog } = await house.peer(computer).core.session();
+      await house.time.during(ownRegisters.settled().then(() => catalog.settled()));
+
+      await house.time.until(async () => {
+        const wrong = (await titlesDeleted()).filter((title) => files.includes(title) && !before.includes(title));
+        return wrong.length > 0 ? [{ rule: 'loss', text: `${computer} says that ${quoted(wrong)} were deleted.` }] : [];
+      });
+
+      await house.stop(computer);
+      await switchOn(world, computer);
+      await house.rescan(computer);
+      checkFiles(world, computer, files, {});
     },
   }),
 

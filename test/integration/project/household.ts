@@ -76,6 +76,10 @@ for (const [claim, actions] of [
     "a book's deleted part is restored with its like",
     ['addComputer', 'addComputer', 'addBook', 'like', 'deleteSong', 'restoreDeleted'],
   ],
+  [
+    'starting with another folder deletes nothing, and likes return with the songs',
+    ['addComputer', 'addComputer', 'addAlbum', 'like', 'startWithAnotherFolder'],
+  ],
   ['nothing is lost while a music folder hangs', ['addComputer', 'addComputer', 'addAlbum', 'stallFolder']],
   [
     "an undone upload outlasts a crash of the house's only computer",

@@ -39,6 +39,9 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ state: 'overdue', seenAtMs: MARCH_3, onlyThere: 1 }, /no longer counts.*last copy of 1 song\./s],
     [{ state: 'unplugged', isComputerOffline: true }, /disk gets no new songs, because laptop is offline\.\n/],
     [{ state: 'overdue', isComputerOffline: true }, /disk no longer counts, because laptop is offline\.\n/],
+    [{ heldSongs: 5, heldLeftOut: 5 }, /keeps 5 songs that are no longer shared.\n.*folders add DIR\n.*on purpose/],
+    [{ heldSongs: 6, heldLeftOut: 5 }, /5 songs that are no longer shared.*1 song that was changed or deleted/s],
+    [{ state: 'complete', canUnplug: true, isSameDisk: true }, /^(?!.*can be unplugged).*own disk/s],
     [{ heldSongs: 5 }, /keeps 5 songs.*changed or deleted.*restore --from.*on purpose: .* empty-trash/s],
   ];
   for (const [disk, text] of cases)

@@ -91,6 +91,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [disk({ state: 'failing', error: 'I/O error' }), /RED can’t be updated/, { text: /I.O error/ }],
     [disk({ state: 'waiting' }), /no backup yet/, { text: /^Switch on/ }],
     [disk({ state: 'copying' }), /backed up in the background/, on(DESK, 'copies')],
+    [disk({ heldSongs: 12, heldLeftOut: 12 }, 10), /12 songs that you no longer share/, { path: '/recovery' }],
     [disk({ heldSongs: 12 }, 10), /changed or deleted.*still keeps 12 songs.*empty the trash/, { path: '/recovery' }],
     [{ copiesDiskMissing: true }, /copies of desk is unplugged/, on(DESK, 'copies')],
     [unreadable(LAPTOP, 'Jazz'), /^laptop can’t read a music folder \(Jazz\)/, on(LAPTOP, 'folders')],

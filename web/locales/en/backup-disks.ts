@@ -97,6 +97,9 @@ export const backupDisks = {
     'Another folder or partition on the music’s disk, or a disk in the same pool, can fail together with it.',
   held: (name: string, songs: number): string =>
     `Most of your music was changed or deleted, so ${name} still keeps ${common.songs(songs)}. If that was on purpose, empty the trash.`,
+  heldLeftOut: (name: string, songs: number): string =>
+    `${name} still keeps ${common.songs(songs)} that you no longer share. Add the music folder again on its computer, or empty the trash if that was on purpose.`,
+  alsoHeld: (songs: number): string => `It also keeps ${common.songs(songs)} that you changed or deleted.`,
   emptyMore: 'Your backup disks will permanently lose the deleted songs too.',
   emptyHeld: 'The deleted songs on your backup disks will be permanently removed. This can’t be undone.',
 };

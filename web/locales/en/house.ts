@@ -40,6 +40,7 @@ export const house = {
   reliesOn: (name: string, since: Moment): string =>
     `This includes ${name}, which has been offline since ${since.text}.`,
   trash: 'Trash',
+  leftOut: (songs: number): string => `${common.songs(songs)} no longer shared`,
   uploads: 'Add music',
   on: ({ on, off, unreachable }: Counts): string =>
     off + unreachable === 0

@@ -11,6 +11,8 @@ export const recovery = {
   deletedMore: 'Deleted songs that were backed up stay here for 30 days, or at least 7 if space runs out.',
   noneDeleted: 'There are no songs in the trash.',
   deletedOn: (date: string): string => `Deleted ${date}`,
+  leftOutOn: (date: string): string => `No longer shared since ${date}`,
+  shareAgain: 'To bring this music back, share its folder again on the computer that has it',
   undoneOn: (date: string): string => `Upload undone ${date}`,
   withoutCopy: (songs: number): string => `${number(songs)} not backed up`,
   noCopy: 'Not backed up',

@@ -100,7 +100,7 @@ export const folders = {
   leftOut: (count: number): string =>
     plural(count, { one: '1 folder is left out', other: `${number(count)} folders are left out` }),
   newlyLeftOut: (songs: number): string =>
-    `Stopped sharing ${common.songs(songs)} in folders that are now left out. To share them, review your [music folders].`,
+    `Stopped sharing ${common.songs(songs)}. No files were deleted. To undo this, review your [music folders].`,
   held: (songs: number): string => `Still sharing ${common.songs(songs)} that an ignore file leaves out.`,
   applyIgnore: 'Stop sharing',
   applyIgnoreTitle: 'Stop sharing these songs?',

@@ -95,6 +95,9 @@ export const backupDisks: Texts['backupDisks'] = {
     'Otra carpeta o partición del disco de la música, o un disco del mismo grupo, puede fallar junto con él.',
   held: (name, songs) =>
     `Se ha modificado o eliminado la mayor parte de tu música, así que ${name} aún conserva ${common.songs(songs)}. Si fue a propósito, vacía la papelera.`,
+  heldLeftOut: (name, songs) =>
+    `${name} aún conserva ${common.songs(songs)} que ya no compartes. Vuelve a añadir la carpeta de música en su ordenador o, si fue a propósito, vacía la papelera.`,
+  alsoHeld: (songs) => `También conserva ${common.songs(songs)} que has modificado o eliminado.`,
   emptyMore: 'Las canciones eliminadas también se borrarán definitivamente de tus discos de respaldo.',
   emptyHeld: 'Las canciones eliminadas se borrarán definitivamente de tus discos de respaldo. No se puede deshacer.',
 };

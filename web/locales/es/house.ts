@@ -32,6 +32,7 @@ export const house: Texts['house'] = {
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
   reliesOn: (name, since) => `Esto incluye ${name}, que está sin conexión desde ${withArticle(since)}.`,
   trash: 'Papelera',
+  leftOut: (songs) => `${common.songs(songs)} que ya no se ${plural(songs, { one: 'comparte', other: 'comparten' })}`,
   uploads: 'Añadir música',
   on: ({ on, off, unreachable }) =>
     off + unreachable === 0

@@ -10,6 +10,8 @@ export const recovery: Texts['recovery'] = {
   deletedMore: 'Las canciones eliminadas que tienen respaldo se guardan aquí 30 días, o al menos 7 si falta espacio.',
   noneDeleted: 'No hay canciones en la papelera.',
   deletedOn: (date) => `Fecha de eliminación: ${date}`,
+  leftOutOn: (date) => `Ya no se comparte desde el ${date}`,
+  shareAgain: 'Para recuperar esta música, vuelve a compartir su carpeta en el ordenador que la tiene',
   undoneOn: (date) => `Subida deshecha el ${date}`,
   withoutCopy: (songs) => `${number(songs)} sin respaldo`,
   noCopy: 'Sin respaldo',

@@ -106,7 +106,7 @@ export const folders: Texts['folders'] = {
   others: (count) => `Y ${number(count)} más. Para verlos todos, ejecuta:`,
   leftOut: (count) => plural(count, { one: '1 carpeta excluida', other: `${number(count)} carpetas excluidas` }),
   newlyLeftOut: (songs) =>
-    `Hay carpetas recién excluidas, con ${common.songs(songs)}. Para compartirlas, revisa tus [carpetas de música].`,
+    `Has dejado de compartir ${common.songs(songs)}. No se ha eliminado ningún archivo. Para deshacerlo, revisa tus [carpetas de música].`,
   held: (songs) => `Sigues compartiendo ${common.songs(songs)} que un archivo de exclusión deja fuera.`,
   applyIgnore: 'Dejar de compartir',
   applyIgnoreTitle: '¿Dejar de compartir estas canciones?',

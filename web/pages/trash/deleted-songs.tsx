@@ -10,13 +10,14 @@ import { houseDisks } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { backupDisks, recovery as words } from '../../locales/later-texts.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { date } from '../../locales/format.ts';
 import { FilterField } from '../../components/filter-field.tsx';
 import { ComputerNotice } from '../../components/needs-computer.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
 import { PutBackButton } from './put-back.tsx';
+import { heldText } from '../../widgets/backup-disks/held-text.ts';
 import { askWhereToRestore } from '../../widgets/restore/restore.tsx';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 
@@ -26,10 +27,18 @@ type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 
 function byAlbum(songs: readonly DeletedSongJson[]): readonly Album[] {
   const albums = groupBy(songs, (song) =>
-    JSON.stringify([song.albumArtist, song.album || song.id, song.format, song.isUndoneUpload]),
+    JSON.stringify([song.albumArtist, song.album || song.id, song.format, song.isUndoneUpload, song.isLeftOut]),
   );
   return [...albums.values()];
 }
+
+function removalText({ isLeftOut, isUndoneUpload, deletedAtMs }: DeletedSongJson): string {
+  if (isLeftOut) return words.leftOutOn(date(deletedAtMs));
+  return (isUndoneUpload ? words.undoneOn : words.deletedOn)(date(deletedAtMs));
+}
+
+/** A song that is no longer shared still has its file, so it returns by being shared again. */
+const canPutBack = ({ copy, isLeftOut }: DeletedSongJson): boolean => copy !== 'none' && !isLeftOut;
 
 function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
   const [first] = songs;
@@ -39,13 +48,14 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
     songs.every(({ artist }) => artist === first.artist) && first.artist,
     songs.length === 1 ? first.album : common.songs(songs.length),
     first.format.toUpperCase(),
-    (first.isUndoneUpload ? words.undoneOn : words.deletedOn)(date(first.deletedAtMs)),
+    removalText(first),
   ];
   const notes = [
     withoutCopy > 0 && (withoutCopy === songs.length ? words.noCopy : words.withoutCopy(withoutCopy)),
     songs.some(({ copy }) => copy === 'offline') && words.offline,
     songs.every(({ replaced }) => replaced) && words.replaced,
     songs.some(({ tagsOnly }) => tagsOnly) && words.tagsOnly,
+    first.isLeftOut && words.shareAgain,
   ].filter(Boolean);
   return (
     <li class="setting trash-album">
@@ -54,7 +64,7 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
         <span class="small soft">{facts.filter(Boolean).join(' · ')}</span>
         {notes.length > 0 && <span class="small">{notes.join(' · ')}</span>}
       </span>
-      {session.value?.owner && withoutCopy < songs.length && <PutBackButton name={name} songs={() => songs} />}
+      {session.value?.owner && songs.some(canPutBack) && <PutBackButton name={name} songs={() => songs} />}
       {session.value?.owner && (
         <Button aria-label={words.deleteNamed(name)} onClick={() => askToDelete(songs)}>
           {words.delete}
@@ -99,15 +109,18 @@ export function DeletedSongs(): VNode {
   const found = useQuery('GET /api/trash', search === '' ? null : { query: { q: search } }, TOPICS).value;
   const shown = search === '' ? trash : found.value;
   const albums = byAlbum(shown?.songs ?? []);
+  // The songs beyond the first page are only known by their counts.
+  const mayPutBackAny =
+    trash &&
+    (trash.songs.some(canPutBack) || trash.withCopy > trash.songs.filter(({ copy }) => copy !== 'none').length);
+
   return (
     <section id="deleted">
       <p class="soft">{words.deletedMore}</p>
       <ComputerNotice />
       {trash === undefined && error !== undefined && <LoadError error={error} />}
       {trash?.total === 0 && <p>{words.noneDeleted}</p>}
-      {houseDisks.value.map(
-        ({ id, name, heldSongs }) => heldSongs > 0 && <p key={id}>{backupDisks.held(name, heldSongs)}</p>,
-      )}
+      {houseDisks.value.map((disk) => disk.heldSongs > 0 && <p key={disk.id}>{heldText(disk)}</p>)}
       {/* Backup disks keep deleted songs for longer than the trash lists them. */}
       {trash?.total === 0 && houseDisks.value.length > 0 && session.value?.owner && <EmptyTrashButton search="" />}
       {trash !== undefined && trash.total > 0 && (
@@ -116,8 +129,8 @@ export function DeletedSongs(): VNode {
           <FilterField label={words.search} value={typed} onInput={setTyped} />
           {session.value?.owner && shown?.total !== 0 && (
             <div class="line wrap">
-              {search === '' && trash.withCopy > 0 && albums.length > 1 && (
-                <PutBackButton songs={async () => (await readTrash({ api })).filter(({ copy }) => copy !== 'none')} />
+              {search === '' && mayPutBackAny && albums.length > 1 && (
+                <PutBackButton songs={async () => (await readTrash({ api })).filter(canPutBack)} />
               )}
               {session.value.machine && shown && <RestoreElsewhere trash={shown} isSearch={search !== ''} />}
               <EmptyTrashButton search={search} />

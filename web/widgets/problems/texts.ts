@@ -5,6 +5,7 @@ import { shownName } from '../../api/computer-names.ts';
 import { date, moment, size } from '../../locales/format.ts';
 import { attention as words, backupDisks, networkTrouble, restore, unreachable } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
+import { heldText } from '../backup-disks/held-text.ts';
 
 /** The first sentence is the heading of a banner. */
 type Sentences = readonly [string, ...(string | false | undefined)[]];
@@ -45,7 +46,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'offline-songs': ({ computer, songs, isUnreachable }) => [
     (isUnreachable ? words.unreachableWithSongs : words.offWithSongs)(computer.name, songs),
   ],
-  'disk-holds-deleted': ({ disk }) => [backupDisks.held(disk.name, disk.heldSongs)],
+  'disk-holds-deleted': ({ disk }) => [heldText(disk)],
   'disk-cannot-pause': ({ disk, computer }) => [backupDisks.cannotPause(disk.name, computer.name)],
   'disk-shared': ({ disk }) => [backupDisks.shared(disk.name)],
   'disk-full': ({ disk }) => [backupDisks.full(disk.name, size(disk.neededBytes))],

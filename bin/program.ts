@@ -13,7 +13,12 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
 };
 
 /** `plainProgram` names no data folder. It is for help and its examples. */
-export const { program: plainProgram, inFolder, isClone, startLine } = invocationOf({
+export const {
+  program: plainProgram,
+  inFolder,
+  isClone,
+  startLine,
+} = invocationOf({
   platform: process.platform,
   script: realpathSync(fileURLToPath(new URL('./spotify-peer.js', import.meta.url))),
   home: process.env.HOME,

@@ -4,7 +4,7 @@ import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts
 import { diskProblems, isOnMusicDisk } from '../../lib/problems/backups.ts';
 import type { Detected, DiskProblemKind } from '../../lib/problems/kinds.ts';
 import { program } from '../program.ts';
-import { SHARE_AGAIN } from './left-out.ts';
+import { shareAgainAdvice } from './left-out.ts';
 import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
 export type Paint = (line: string) => string;
@@ -108,7 +108,7 @@ const heldDeletedLines = (songs: number, why: string): string[] => [
 
 const heldLeftOutLines = (songs: number): string[] => [
   `  It still keeps ${plural(songs, 'song')} that ${songs === 1 ? 'is' : 'are'} no longer shared.`,
-  `  ${SHARE_AGAIN}`,
+  `  ${shareAgainAdvice()}`,
 ];
 
 function heldLines({ heldSongs, heldLeftOut = 0 }: DiskJson): string[] {

@@ -7,7 +7,8 @@ import { printable, quoted } from './text.ts';
 const CHECK_PRIVACY =
   'A playlist or listening history that was made private may be shared again. Check those settings, because a backup ' +
   'only has the privacy changes that were made before it was saved.';
-const noBackupText = (): string => `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
+const noBackupText = (): string =>
+  `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
 
 function lossHeading(noticedAtMs: number): string {
   const day = new Date(noticedAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' });

@@ -7,7 +7,8 @@ import { doneText } from './copies.ts';
 import { restoreCopiesCommand } from './recovery.ts';
 import { plural, printable } from './text.ts';
 
-export const stillLeavingText = (): string => `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
+export const stillLeavingText = (): string =>
+  `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
 
 export const NOT_HANDED_OVER =
   "The disk that holds this computer's copies is disconnected, and may have the last copies of some songs. " +

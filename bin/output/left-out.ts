@@ -1,5 +1,6 @@
 // Texts about folders that are left out of a music folder, and songs that are no longer shared.
 import type { FolderJson } from '../../lib/api/computer.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
 import { plural, printable } from './text.ts';
 
@@ -11,15 +12,16 @@ export const newlyLeftOutText = ({ path, reason }: { readonly path: string; read
 export const heldSongsIn = (folders: readonly FolderJson[]): number =>
   folders.reduce((sum, { heldSongs = 0 }) => sum + heldSongs, 0);
 
-export const applyIgnoreAdvice = (): string => `To stop sharing the songs that match an ignore file, run: ${program} folders apply-ignore`;
+export const applyIgnoreAdvice = (): string =>
+  `To stop sharing the songs that match an ignore file, run: ${program} folders apply-ignore`;
 
 export const heldSongsText = (songs: number): string =>
   `still sharing ${plural(songs, 'song')} that an ignore file leaves out; to review and confirm, run: ${program} status --files`;
 
-export const SHARE_AGAIN = `To share a folder again, run this on its computer: ${program} folders add DIR`;
+export const shareAgainAdvice = (): string => `To share a folder again, ${runOn('its computer', 'folders add DIR')}`;
 
 export const leftOutSongsLines = (songs: number): string[] => [
   `${plural(songs, 'song')} no longer shared, but not deleted`,
-  SHARE_AGAIN,
-  `To see what a music folder leaves out, run this on its computer: ${program} status --files`,
+  shareAgainAdvice(),
+  `To see what a music folder leaves out, ${runOn('its computer', 'status --files')}`,
 ];

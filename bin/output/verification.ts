@@ -22,7 +22,8 @@ const FAILURES: Readonly<Record<RepairFailure, string>> = {
 };
 
 const repairAdvice = (): string => `To repair damaged originals from their copies, run: ${program} verify --repair`;
-const acceptAdvice = (): string => `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
+const acceptAdvice = (): string =>
+  `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
 
 const problemText = ({ path, reason, ...song }: Problem): string =>
   path === null

@@ -10,7 +10,7 @@ import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
 import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { SHARE_AGAIN } from '../../output/left-out.ts';
+import { shareAgainAdvice } from '../../output/left-out.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
 import { print } from '../../output/print.ts';
 import {
@@ -36,7 +36,8 @@ interface Selection {
   readonly inPlace?: true;
 }
 
-const NOT_DELETED = `Songs that are no longer shared don't need to be restored.\n${SHARE_AGAIN}`;
+const notDeletedAdvice = (): string =>
+  `Songs that are no longer shared don't need to be restored.\n${shareAgainAdvice()}`;
 const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
 
 /** Describes songs that were put back as a finished restore, so that --json prints the same shape for both. */
@@ -103,7 +104,7 @@ async function restoreDeletedInPlace(client: Client, words: readonly string[], o
 
   const isWholeTrash = words.length === 0 && uploaded.length === 0;
   await runRestore(client, { songs: isWholeTrash ? undefined : checkedIds(rest), inPlace: true }, options, (result) =>
-    isIncomplete(result) && rest.some(({ isLeftOut }) => isLeftOut) ? NOT_DELETED : undefined,
+    isIncomplete(result) && rest.some(({ isLeftOut }) => isLeftOut) ? notDeletedAdvice() : undefined,
   );
 }
 
@@ -171,7 +172,7 @@ function printDeleted(songs: readonly DeletedSongJson[], words: readonly string[
 
   print(deletedSongsText(songs, lookOf(process.stdout)));
   const deleted = songs.filter(({ isLeftOut }) => !isLeftOut);
-  if (deleted.length < songs.length) print(`\n${NOT_DELETED}`);
+  if (deleted.length < songs.length) print(`\n${notDeletedAdvice()}`);
   if (deleted.length === 0) return;
 
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';

@@ -1,7 +1,8 @@
 // Formats datagrams as text and as JSON.
-import { passedWords } from '../output/coordination-words.ts';
+import { electionWords, handOverWords, passedWords, wonWords } from '../output/coordination-words.ts';
 import { plural } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
+import type { ElectionEvent } from './election-log.ts';
 import type { Entry } from './traffic-log.ts';
 import type { ClusterEvent } from './machines.ts';
 import { type JsonFields, messageJson, messageText } from './message-text.ts';
@@ -12,6 +13,21 @@ import { rejectionReason } from './rejections.ts';
 export function clusterEventText(news: ClusterEvent, nameOf: NameOf): string {
   if (news.kind === 'coordinates') return `${nameOf(news.peer)} is now the coordinator, term ${news.term}`;
   return passedWords([news.role], { from: news.from && nameOf(news.from), to: nameOf(news.peer) });
+}
+
+export function electionEventText(event: ElectionEvent, nameOf: NameOf): string {
+  if (event.kind === 'step') return messageText(event.message, event.sender, nameOf, true);
+
+  if (event.kind === 'victory') {
+    const { peer, term, before, reason } = event;
+    const won = wonWords(nameOf(peer), term);
+    return reason === undefined ? won : `${won}: ${electionWords(reason, before && nameOf(before))}`;
+  }
+
+  const { roles, to, reason } = event;
+  const from = event.from && nameOf(event.from);
+  const moved = passedWords(roles, { from, to: nameOf(to), again: event.from === to });
+  return reason === undefined ? moved : `${moved}: ${handOverWords(reason, from)}`;
 }
 
 /** The name of an entry's sender, or its address if the datagram doesn't identify it. */

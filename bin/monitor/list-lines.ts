@@ -1,7 +1,9 @@
 // Renders the lower half of the monitor's screen: the list of the selected tab, with the newest entries at the bottom.
+import type { WallClock } from '../../lib/time.ts';
 import { type Look, table } from '../output/table.ts';
 import { fit } from '../output/text.ts';
-import { clockText, entryText, clusterEventText, senderName } from './entry-text.ts';
+import type { ElectionEvent } from './election-log.ts';
+import { clockText, electionEventText, entryText, clusterEventText, senderName } from './entry-text.ts';
 import type { Entry, TrafficLog } from './traffic-log.ts';
 import { operationText } from './message-text.ts';
 import { isDuplicate, rejectionReason } from './rejections.ts';
@@ -22,34 +24,50 @@ const WIDE = 64;
 
 /** Renders the visible part of the list. This also lowers `view.scroll` if it points above the first line. */
 export function listLines(view: View, options: ListOptions): readonly string[] {
-  const { rows, look } = options;
+  const { rows } = options;
   if (view.tab === 'order' || view.tab === 'trouble') {
     const [head = '', ...lines] = view.tab === 'order' ? orderLines(view, options) : troubleLines(view, options);
-    if (lines.length === 0) return emptyLines(view, look);
+    if (lines.length === 0) return emptyLines(view, options);
     return [head, ...window(lines, view, rows - 1)];
   }
 
-  const { everything, messages, duties } = view.lists;
-  const entries = view.tab === 'elections' ? duties : view.all ? everything : messages;
+  const { everything, messages, elections } = view.lists;
+  const lines =
+    view.tab === 'elections'
+      ? latestLines(elections, rows + view.scroll, (event) => itemLines(electionItem(event, options), view, options))
+      : latestLines(view.all ? everything : messages, rows + view.scroll, (entry) =>
+          itemLines(entryItem(entry, view, options), view, options),
+        );
+  return lines.length > 0 ? window(lines, view, rows) : emptyLines(view, options);
+}
+
+/** Renders a list from its end, and stops once there are enough lines. */
+function latestLines<T>(list: readonly T[], enough: number, linesOf: (one: T) => readonly string[]): readonly string[] {
   const lines: string[] = [];
-  for (const entry of entries.toReversed()) {
-    lines.unshift(...entryLines(entry, view, options));
-    if (lines.length >= rows + view.scroll) break;
+  for (const one of list.toReversed()) {
+    lines.unshift(...linesOf(one));
+    if (lines.length >= enough) break;
   }
-  return lines.length > 0 ? window(lines, view, rows) : emptyLines(view, look);
+  return lines;
 }
 
 const EMPTY = {
-  messages: 'Only beats and pulses so far. Press a to show them.',
   order: 'No operations yet. They appear when someone makes a change or a scan finds one.',
   elections: 'No Bully elections or role handovers yet',
   trouble: 'No unrecognised or corrupt datagrams',
 } as const;
 
-function emptyLines({ tab, find, all }: View, { width, colors }: Look): readonly string[] {
-  const text = tab === 'messages' && all ? 'No matching messages yet' : EMPTY[tab];
-  return wrap(find ? `No matches for '${find}'` : text, { width, most: 3 }).map(colors.dim);
+function emptyText({ tab, find, lists }: View, heard: TrafficLog): string {
+  if (heard.count === 0) return 'Nothing has arrived yet';
+  if (find) return `No matches for '${find}'`;
+  if (tab !== 'messages') return EMPTY[tab];
+  if (lists.everything.length === 0) return 'No matching messages yet';
+  if (heard.machines.all.length === 0) return 'Only unrelated traffic so far. Press a to show it.';
+  return 'Only routine traffic so far, such as heartbeats. Press a to show it.';
 }
+
+const emptyLines = (view: View, { heard, look: { width, colors } }: ListOptions): readonly string[] =>
+  wrap(emptyText(view, heard), { width, most: 3 }).map(colors.dim);
 
 function window(lines: readonly string[], view: View, rows: number): readonly string[] {
   view.scroll = Math.min(view.scroll, Math.max(0, lines.length - rows));
@@ -59,21 +77,20 @@ function window(lines: readonly string[], view: View, rows: number): readonly st
 
 const has = (text: string, { find }: View): boolean => text.toLowerCase().includes(find.toLowerCase());
 
-function entryLines(
-  entry: Entry,
-  view: View,
-  { heard: { names }, look: { width, colors } }: ListOptions,
-): readonly string[] {
-  const who = senderName(entry, names.of);
+/** A message or an event, before it is broken into lines. */
+interface Item {
+  readonly at: WallClock;
+  /** The sender's name or address. */
+  readonly who: string;
+  readonly whoWidth: number;
+  readonly text: string;
+  readonly paint: (text: string) => string;
+  readonly linesMax: number;
+}
+
+function entryItem(entry: Entry, view: View, { heard: { names }, look: { colors } }: ListOptions): Item {
   // A new coordinator or role holder is shown instead of the heartbeat that announced it.
   const news = entry.news.map((one) => clusterEventText(one, names.of)).join('; ');
-  const text = news || entryText(entry, names.of, true);
-  if (!has(`${who} ${text}`, view)) return [];
-
-  const isWide = width >= WIDE;
-  const time = clockText(entry.at, isWide ? 1 : 0);
-  const head = `${colors.dim(time)} ${colors.bold(fit(who, WHO_COLUMNS))} `;
-  const indent = time.length + WHO_COLUMNS + 2;
   const paint = news
     ? colors.cyan
     : isDuplicate(entry.content)
@@ -82,9 +99,38 @@ function entryLines(
         ? colors.yellow
         : String;
 
-  // Heartbeats arrive too fast to be read in full, so while they are shown, each entry gets one line unless paused.
-  const most = view.all && !view.frozen ? 1 : WRAPPED_MAX;
-  const lines = wrap(text, { width: width - (isWide ? indent : 2), most });
+  const who = senderName(entry, names.of);
+  return {
+    at: entry.at,
+    who,
+    // Addresses in a home differ only at their end, so they are never cut.
+    whoWidth: who === entry.from ? Math.max(WHO_COLUMNS, who.length) : WHO_COLUMNS,
+    text: news || entryText(entry, names.of, true),
+    paint,
+    // Heartbeats arrive too fast to be read in full, so while they are shown, each entry gets one line unless paused.
+    linesMax: view.all && !view.frozen ? 1 : WRAPPED_MAX,
+  };
+}
+
+const electionItem = (event: ElectionEvent, { heard: { names }, look: { colors } }: ListOptions): Item => ({
+  at: event.at,
+  who: names.of(event.sender),
+  whoWidth: WHO_COLUMNS,
+  text: electionEventText(event, names.of),
+  paint: event.kind === 'step' ? String : colors.cyan,
+  linesMax: WRAPPED_MAX,
+});
+
+function itemLines(item: Item, view: View, { look: { width, colors } }: ListOptions): readonly string[] {
+  const { at, who, whoWidth, text, paint, linesMax } = item;
+  if (!has(`${who} ${text}`, view)) return [];
+
+  const isWide = width >= WIDE;
+  const time = clockText(at, isWide ? 1 : 0);
+  const head = `${colors.dim(time)} ${colors.bold(fit(who, whoWidth))} `;
+  const indent = time.length + whoWidth + 2;
+
+  const lines = wrap(text, { width: width - (isWide ? indent : 2), most: linesMax });
   if (!isWide) return [head.trimEnd(), ...lines.map((line) => `  ${paint(line)}`)];
   return lines.map((line, i) => (i === 0 ? head : ' '.repeat(indent)) + paint(line));
 }

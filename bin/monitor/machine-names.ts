@@ -5,6 +5,7 @@ import { isId, shortId } from '../../lib/ids.ts';
 import type { NamesPacket } from './names-text.ts';
 
 const NAMES_MAX = 1_024;
+const CHECK_NAME = '(check)';
 
 export class MachineNames {
   /** The key is the short ID, because heartbeats refer to other computers by that. */
@@ -24,6 +25,11 @@ export class MachineNames {
       const suffix = `-${shortId(id)}`;
       if (label.endsWith(suffix)) this.#names.set(shortId(id), label.slice(0, -suffix.length));
     }
+  }
+
+  /** Names the temporary ID under which `doctor`, or a peer that checks the network by itself, sends its probes. */
+  learnCheck(sender: string): void {
+    this.#names.set(shortId(sender), CHECK_NAME);
   }
 
   of = (peer: string): string => this.#names.get(shortId(peer)) ?? shortId(peer);

@@ -108,6 +108,10 @@ export class Machines {
     { sender, from, at }: { readonly sender: Sender; readonly from: string; readonly at: WallClock },
   ): readonly ClusterEvent[] {
     const before = this.#known.get(sender.peer);
+    const isHeartbeat = message.kind === 'beat' || message.kind === 'pulse';
+    // Only a heartbeat proves that a sender is a computer. Each network check sends under a temporary ID of its own.
+    if (!before && !isHeartbeat) return [];
+
     const machine = before?.bootId === sender.bootId ? before : new Machine(sender);
     if (machine !== before) this.#known.set(sender.peer, machine);
 
@@ -115,7 +119,7 @@ export class Machines {
     machine.heardAt = at;
     if (message.kind === 'goodbye') machine.hasLeft = true;
 
-    if (message.kind !== 'beat' && message.kind !== 'pulse') return [];
+    if (!isHeartbeat) return [];
     // A capture can include the slow heartbeats between LANs, which describe another LAN's roles and pace.
     if (message.kind === 'beat' && message.distant) return [];
 

@@ -6,6 +6,7 @@ import type { Beat, Message } from '../../lib/protocol/messages.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { describeEvent } from '../../peer/user-data/describe-event.ts';
 import { electionWords, handOverWords, listed, passedWords } from '../output/coordination-words.ts';
+import { plural } from '../output/text.ts';
 import { coordinationText, type NameOf, pulseText } from './coordination-text.ts';
 
 export type JsonFields = Record<string, unknown>;
@@ -59,7 +60,7 @@ export function messageText(message: Message, sender: PeerId, nameOf: NameOf = s
     case 'challenge':
       return 'challenge: requesting proof of liveness';
     case 'proof':
-      return `proof: online, ${message.counter} datagrams sent`;
+      return `proof: online, ${plural(message.counter, 'datagram')} sent`;
     case 'probe':
       return `probe ${message.number}: requesting replies to ${message.answer}`;
     case 'probed':
@@ -115,7 +116,7 @@ export function operationText({ key, value }: Pick<Operation, 'key' | 'value'>, 
   try {
     return coordinationEvent(kindOf(key), value, nameOf) ?? `${short} (${valueText({ key, value })})`;
   } catch {
-    return `${short} (${value.byteLength} bytes, from another version)`;
+    return `${short} (${plural(value.byteLength, 'byte')}, from another version)`;
   }
 }
 
@@ -130,7 +131,7 @@ function valueText({ key, value }: Pick<Operation, 'key'> & { readonly value: Ui
   const told = Object.values(facts).filter(
     (fact) => ['string', 'number'].includes(typeof fact) && !key.includes(String(fact)),
   );
-  return told.join(', ').replace(LONG_ID, '$1').slice(0, VALUE_MAX) || `${value.byteLength} bytes`;
+  return told.join(', ').replace(LONG_ID, '$1').slice(0, VALUE_MAX) || plural(value.byteLength, 'byte');
 }
 
 /** @throws PeerError BAD_OPERATION for a form that this version does not know */

@@ -2,11 +2,13 @@
 // I/O, so tests can read the screen as a person does.
 import type { WallClock } from '../../lib/time.ts';
 import { type Column, type Look, table } from '../output/table.ts';
-import { fit, formatAge, formatSpan, plural, widthOf } from '../output/text.ts';
+import { fit, formatAge, formatSpan, plural, printable, widthOf } from '../output/text.ts';
 import type { TrafficLog } from './traffic-log.ts';
 import { listLines } from './list-lines.ts';
 import type { Machine } from './machines.ts';
+import { silenceNotice } from './silence.ts';
 import { TABS, type View } from './view.ts';
+import { wrap } from './wrap.ts';
 
 export interface ScreenOptions extends Look {
   readonly height: number;
@@ -23,8 +25,12 @@ const FRAME_LINES = 5;
 const WIDE = 76;
 /** Width from which there is room for the pace: whether a computer is active, or resting with slower heartbeats. */
 const PACE_WIDTH = 50;
-/** Names of up to this width are shown whole on a wide screen, and leave the rest of it to the roles. */
-const SHORT_NAME = 12;
+/** Long names are cut to leave this much for the roles, which wrap: the longest role and its comma. */
+const ROLES_WIDTH_MIN = 'recommendations,'.length;
+/** Height from which there is room to say that too few computers are heard. */
+const NOTICE_HEIGHT = 12;
+/** The space between two columns of a table. */
+const GAP_WIDTH = 2;
 /** A computer is shown as silent after this many heartbeat periods, when peers begin to suspect that it has failed. */
 const SILENT_PERIODS = 4;
 const RECENT_MS = 2_000;
@@ -36,7 +42,7 @@ const machinesMax = (height: number): number => Math.max(1, Math.floor((height -
 export function screenLines(heard: TrafficLog, view: View, options: ScreenOptions): readonly string[] {
   const { width, height, colors, title, status } = options;
   const room = width - widthOf(status) - 1;
-  const machines = machineLines(heard, options);
+  const machines = [...machineLines(heard, options), ...silenceLines(heard, options)];
   const rows = Math.max(1, height - machines.length - FRAME_LINES);
   const list = listLines(view, { heard, look: options, rows });
   const lines = [
@@ -52,44 +58,82 @@ export function screenLines(heard: TrafficLog, view: View, options: ScreenOption
   return lines.slice(0, height);
 }
 
-function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenOptions): readonly string[] {
-  const isWide = width >= WIDE;
-  const nameOf = ({ peer }: Machine): string => heard.names.of(peer);
+function machineLines(heard: TrafficLog, options: ScreenOptions): readonly string[] {
+  const { width, height, colors, now } = options;
+  const nameOf = ({ peer }: Machine): string => printable(heard.names.of(peer));
   const all = heard.machines.all.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  if (all.length === 0) return [];
+
   const most = machinesMax(height);
   const shown = all.length > most ? all.slice(0, most - 1) : all;
+  const details = detailColumns(options);
 
-  const hasPace = width >= PACE_WIDTH;
-  const areNamesWhole = isWide && shown.every((machine) => widthOf(nameOf(machine)) <= SHORT_NAME);
+  // The names and the roles share the width that the details leave.
+  const widest = (heading: string, cell: (machine: Machine) => string): number =>
+    Math.max(heading.length, ...shown.map((machine) => widthOf(cell(machine))));
+  const room = details.reduce((left, { name, cell }) => left - widest(name, cell) - GAP_WIDTH, width - GAP_WIDTH);
+  const nameWidth = Math.min(widest('COMPUTER', nameOf), Math.max('COMPUTER'.length, room - ROLES_WIDTH_MIN));
+  const rolesSize = { width: Math.max('ROLES'.length, room - nameWidth), most: 1 + most - shown.length };
+
+  const paintRoles = (text: string): string => (/^(silent|left)/.test(text) ? colors.yellow(text) : colors.green(text));
   const columns: Column[] = [
-    { name: 'COMPUTER', share: areNamesWhole ? 0 : 2, paint: colors.bold },
-    ...(isWide ? [{ name: 'ADDRESS', share: 0 }] : []),
-    { name: 'BEAT', share: 0, align: 'right' },
-    { name: 'LOSS', share: 0, align: 'right', paint: (text) => (/[1-9]/.test(text) ? colors.yellow(text) : text) },
-    ...(isWide ? [{ name: 'JITTER', share: 0, align: 'right' as const }] : []),
-    ...(hasPace ? [{ name: 'PACE', share: 0 }] : []),
-    {
-      name: 'ROLES',
-      share: 3,
-      paint: (text) => (/^(silent|left)/.test(text) ? colors.yellow(text) : colors.green(text)),
-    },
+    { name: 'COMPUTER', share: 0, paint: colors.bold },
+    ...details,
+    { name: 'ROLES', share: 0, paint: paintRoles },
   ];
-
-  const rows = shown.map((machine) => [
-    nameOf(machine),
-    ...(isWide ? [machine.address] : []),
-    machine.beatAt === undefined ? '-' : ageText(now - machine.beatAt),
-    lossText(machine.loss),
-    ...(isWide ? [machine.jitterMs === undefined ? '-' : formatSpan(machine.jitterMs)] : []),
-    ...(hasPace ? [paceText(machine, now)] : []),
-    dutiesText(machine, now),
-  ]);
+  const rows = shown.flatMap((machine) => {
+    const cells = [fit(nameOf(machine), nameWidth), ...details.map(({ cell }) => cell(machine))];
+    return wrap(dutiesText(machine, now), rolesSize).map((roles, i) => [
+      ...(i === 0 ? cells : cells.map(() => '')),
+      roles,
+    ]);
+  });
 
   const more = all.length - shown.length;
   return [
-    ...(all.length > 0 ? table(columns, rows, { width, colors }) : [colors.dim('No computers seen yet')]),
+    ...table(columns, rows, { width, colors }),
     ...(more > 0 ? [colors.dim(`and ${plural(more, 'more computer')}`)] : []),
   ];
+}
+
+interface DetailColumn extends Column {
+  readonly cell: (machine: Machine) => string;
+}
+
+/** The columns between a computer's name and its roles. A narrow screen has fewer. */
+function detailColumns({ width, colors, now }: ScreenOptions): readonly DetailColumn[] {
+  const address: DetailColumn = { name: 'ADDRESS', share: 0, cell: (machine) => machine.address };
+  const beat: DetailColumn = {
+    name: 'BEAT',
+    share: 0,
+    align: 'right',
+    cell: ({ beatAt }) => (beatAt === undefined ? '-' : ageText(now - beatAt)),
+  };
+  const loss: DetailColumn = {
+    name: 'LOSS',
+    share: 0,
+    align: 'right',
+    cell: (machine) => lossText(machine.loss),
+    paint: (text) => (/[1-9]/.test(text) ? colors.yellow(text) : text),
+  };
+  const jitter: DetailColumn = {
+    name: 'JITTER',
+    share: 0,
+    align: 'right',
+    cell: ({ jitterMs }) => (jitterMs === undefined ? '-' : formatSpan(jitterMs)),
+  };
+  const pace: DetailColumn = { name: 'PACE', share: 0, cell: (machine) => paceText(machine, now) };
+
+  if (width >= WIDE) return [address, beat, loss, jitter, pace];
+  return width >= PACE_WIDTH ? [beat, loss, pace] : [beat, loss];
+}
+
+function silenceLines(heard: TrafficLog, { width, height, colors }: ScreenOptions): readonly string[] {
+  const notice = height >= NOTICE_HEIGHT ? silenceNotice(heard) : undefined;
+  if (!notice) return [];
+
+  const command = wrap(notice.command, { width: width - 2, most: 2 }).map((line) => `  ${line}`);
+  return [...wrap(notice.text, { width, most: 3 }), ...command].map(colors.yellow);
 }
 
 const lossText = (loss: number | undefined): string => (loss === undefined ? '-' : `${Math.ceil(loss * 100)}%`);

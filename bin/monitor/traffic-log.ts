@@ -1,8 +1,9 @@
 // Stores received traffic in bounded tables for all views of the monitor. Pure: each datagram carries its time.
 import { SERVICE_TYPE } from '../../discovery/instance.ts';
-import { kindOf } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Arrival, Arrivals } from './arrivals.ts';
+import { type ElectionEvent, ElectionLog } from './election-log.ts';
 import type { MachineNames } from './machine-names.ts';
 import { Machines, type ClusterEvent } from './machines.ts';
 import type { Datagram, DatagramDecoder, DecodedDatagram } from './datagram-decoder.ts';
@@ -17,21 +18,10 @@ export interface Entry extends DecodedDatagram {
   readonly news: readonly ClusterEvent[];
   /** The number of operations that arrived earlier but come after this entry's first one in the total order. */
   readonly overtaken: number;
+  /** Its operations that weren't received before. */
+  readonly newOperations: readonly Operation[];
   /** Whether all its operations were received before. Peers send each several times. */
   readonly isRepeated: boolean;
-}
-
-/** The best candidate announces itself at once, so `coordinator` is often an election's only Bully message. */
-const BULLY_MESSAGES = ['election', 'answer', 'coordinator'];
-const ELECTION_MESSAGES = [...BULLY_MESSAGES, 'suspect', 'promised', 'grant', 'revoke', 'release', 'died'];
-
-/** Whether a datagram is about an election or a hand-over. */
-function isDuty({ content, news, isRepeated }: Entry): boolean {
-  if (news.length > 0) return true;
-  if (content.kind !== 'message' || isRepeated) return false;
-  const { message } = content;
-  if (message.kind !== 'operations') return ELECTION_MESSAGES.includes(message.kind);
-  return message.operations.some(({ key }) => ['election', 'handover'].includes(kindOf(key)));
 }
 
 /** Whether a datagram is routine: a beat, pulse, duplicate or repeat, another network, or unrelated mDNS traffic. */
@@ -67,8 +57,7 @@ export interface Lists {
   readonly everything: readonly Entry[];
   /** Excludes background traffic. */
   readonly messages: readonly Entry[];
-  /** The entries about elections and hand-overs of roles. */
-  readonly duties: readonly Entry[];
+  readonly elections: readonly ElectionEvent[];
   readonly arrivals: readonly Arrival[];
   readonly rejections: readonly Rejection[];
 }
@@ -91,7 +80,7 @@ export class TrafficLog {
   readonly #options: TrafficLogOptions;
   readonly #everything = new Latest();
   readonly #messages = new Latest();
-  readonly #duties = new Latest();
+  readonly #elections = new ElectionLog();
 
   constructor(options: TrafficLogOptions) {
     this.#options = options;
@@ -111,7 +100,10 @@ export class TrafficLog {
 
     this.#everything.add(entry);
     if (!isBackground(entry)) this.#messages.add(entry);
-    if (isDuty(entry)) this.#duties.add(entry);
+
+    const { at, content, news, newOperations: operations } = entry;
+    if (content.kind === 'message')
+      this.#elections.hear({ message: content.message, news, operations }, { at, sender: content.sender.peer });
     return entry;
   }
 
@@ -119,7 +111,7 @@ export class TrafficLog {
     return {
       everything: this.#everything.all,
       messages: this.#messages.all,
-      duties: this.#duties.all,
+      elections: this.#elections.all,
       arrivals: this.arrivals.inOrder,
       rejections: this.rejections.all,
     };
@@ -129,13 +121,16 @@ export class TrafficLog {
     const { at, place, from, size, content } = reading;
     this.rejections.hear(reading);
     if (content.kind === 'names') this.names.learn(content.packet);
+    if (content.kind === 'message' && content.message.kind === 'probe') this.names.learnCheck(content.sender.peer);
+
     const news =
       content.kind === 'message' ? this.machines.hear(content.message, { sender: content.sender, from, at }) : [];
     const operations =
       content.kind === 'message' && content.message.kind === 'operations' ? content.message.operations : [];
     const arrivals = operations.flatMap((operation) => this.arrivals.hear(operation) ?? []);
     const isRepeated = operations.length > 0 && arrivals.length === 0;
+    const newOperations = arrivals.map(({ operation }) => operation);
     // The fields are listed because a spread takes thirty times as long, and thousands arrive each second.
-    return { at, place, from, size, content, news, overtaken: arrivals[0]?.overtaken ?? 0, isRepeated };
+    return { at, place, from, size, content, news, overtaken: arrivals[0]?.overtaken ?? 0, newOperations, isRepeated };
   }
 }

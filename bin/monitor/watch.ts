@@ -1,5 +1,6 @@
 // Shows live traffic in full screen or as plain lines, and with --record also saves it to a capture file.
 import type { Address } from '../../discovery/address.ts';
+import type { Millis } from '../../lib/time.ts';
 import { mayWrite } from '../output/file.ts';
 import { plural, printable } from '../output/text.ts';
 import { FullScreen, supportsFullScreen } from './full-screen.ts';
@@ -8,8 +9,12 @@ import { clockText } from './entry-text.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import { listen } from './listen.ts';
 import { Recording } from './recording.ts';
+import { silenceNotice } from './silence.ts';
 import type { View } from './view.ts';
 import { onStopSignal } from '../stop-signals.ts';
+
+/** Plain lines can't take a notice back, so it waits until even a resting computer has sent two heartbeats. */
+const SILENCE_MS: Millis = 10_000;
 
 export interface WatchOptions {
   readonly heard: TrafficLog;
@@ -56,6 +61,7 @@ export async function watch({
 
   if (lines && !json)
     process.stdout.write(`Monitoring house ${network} on ${listening.where()}. Press Ctrl-C to stop.\n`);
+  const silenceTimer = lines && !json ? setTimeout(() => reportSilence(heard), SILENCE_MS) : undefined;
 
   const status = (rate: number): string => {
     const notes = [
@@ -71,6 +77,7 @@ export async function watch({
   try {
     await Promise.race([ended, ...(recording ? [recording.failed] : [])]);
   } finally {
+    clearTimeout(silenceTimer);
     screen?.close();
     await listening.close();
   }
@@ -81,4 +88,9 @@ export async function watch({
   if (!recording) return;
   const slow = recording.missed > 0 ? ` (${recording.missed} more dropped because the disk was too slow)` : '';
   process.stderr.write(`Recorded ${plural(recording.count, 'datagram')} to ${printable(record as string)}${slow}\n`);
+}
+
+function reportSilence(heard: TrafficLog): void {
+  const notice = silenceNotice(heard);
+  if (notice) process.stderr.write(`${printable(notice.text)}\n  ${notice.command}\n`);
 }

@@ -247,11 +247,11 @@ t.test('a flood of strangers, operations and names fills no memory', async (t) =
     heard.hear({ ...members, from, to: MDNS_ADDRESS, toPort: MDNS_PORT, at: BEGIN + i, bytes: txt });
     reasons.add(heard.names.of(talker.peer));
   }
-  const { everything, messages, duties, arrivals, rejections } = heard.lists();
+  const { everything, messages, elections, arrivals, rejections } = heard.lists();
   t.same(
     [everything, messages, arrivals, rejections, heard.machines.all].map(({ length }) => length),
     [2_000, 2_000, 200, 200, 256],
   );
-  t.equal(duties.length, 0);
+  t.equal(elections.length, 0);
   t.same(reasons, new Set(['n']));
 });

@@ -60,7 +60,7 @@ t.test(
     // On an overloaded computer, the roles may have left the coordinator earlier.
     if (roles.includes(stopped)) await demo.shows(/the \w+ role (moved|assigned)/);
     monitor.press('/Bully\r');
-    await monitor.shows(/Bully coordinator: elected/);
+    await monitor.shows(/won the Bully election/);
     await inTerminal(t, rolesCommand.replace(/roles$/, 'events')).shows(/LAMPORT +WHEN[^]*is Lamport time/);
 
     demo.press('\n');

@@ -17,6 +17,8 @@ import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../../discovery/group.t
 import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
+import { ELECTION, HANDOVER } from '../../../lib/protocol/coordination-events.ts';
+import { ROLES } from '../../../lib/protocol/roles.ts';
 import { MARK } from '../../../peer/user-data/mark-records.ts';
 import { keysOf, Talker } from '../../fixtures/faults/talker.ts';
 
@@ -28,9 +30,9 @@ const names = (): MachineNames =>
     [study, 'study'],
   ]);
 
-function listener(isWanted: (reading: DecodedDatagram) => boolean = () => true): TrafficLog {
+function listener(isWanted: (reading: DecodedDatagram) => boolean = () => true, known = names()): TrafficLog {
   const reader = new DatagramDecoder({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } });
-  return new TrafficLog({ reader, names: names(), isWanted });
+  return new TrafficLog({ reader, names: known, isWanted });
 }
 
 const to = (name: 'members' | 'catalog' | 'names'): Pick<Datagram, 'to' | 'toPort'> =>
@@ -283,6 +285,111 @@ t.test('a machine that said goodbye has left', async (t) => {
   heard.hear(datagram(talker.beat()));
   heard.hear(datagram(talker.say({ kind: 'goodbye' }), 10));
   t.match(paint(heard, new View(heard, { all: false })).join('\n'), /kitchen .* left/);
+});
+
+const screenOf = (heard: TrafficLog, tab = '1'): string => {
+  const view = new View(heard, { all: false });
+  view.press({ sequence: tab }, 10);
+  return paint(heard, view).join('\n');
+};
+
+t.test('network checks appear in the traffic, but not among the computers', async (t) => {
+  const heard = listener();
+  heard.hear(datagram(new Talker({ peer: kitchen }).beat()));
+  const probe = { kind: 'probe', run: 1, number: 1, answer: 'sender', padding: new Uint8Array(64) } as const;
+  for (let i = 0; i < 7; i++) {
+    const check = new Talker();
+    const entry = heard.hear(datagram(check.say(probe))) as Entry;
+    t.match(linesFor(heard.names.of)(entry, 0), /members +\(check\) +probe 1/);
+    t.match(JSON.parse(jsonLine(entry, 0)), { kind: 'probe', peer: check.peer });
+    heard.hear(datagram(check.say({ kind: 'ping', nonce: 1 })));
+  }
+
+  t.same(
+    heard.machines.all.map(({ peer }) => peer),
+    [kitchen],
+  );
+  t.match(screenOf(heard), /\(check\) +probe 1.*\n.*\(check\) +ping 1/);
+});
+
+t.test('the screen points to doctor until two computers have been heard', async (t) => {
+  const heard = listener();
+  t.match(screenOf(heard), /No heartbeats have arrived.*\n[^]* doctor\n[^]*Nothing has arrived yet/);
+
+  heard.hear(datagram(encode({ type: 'query', questions: [{ type: 'PTR', name: '_ipp._tcp.local' }] }), 0, 'names'));
+  t.match(screenOf(heard), /No heartbeats have arrived[^]*Only unrelated traffic/);
+
+  heard.hear(datagram(new Talker({ peer: kitchen }).beat()));
+  t.match(screenOf(heard), /Only kitchen has been heard[^]* doctor\n[^]*Only routine traffic/);
+
+  heard.hear(datagram(new Talker({ peer: study }).beat()));
+  t.notMatch(screenOf(heard), 'doctor');
+});
+
+t.test('all roles of a coordinator fit into 80 columns, whatever its name and address', async (t) => {
+  for (const name of ['kitchen', 'the-old-computer-under-the-stairs']) {
+    const heard = listener(undefined, new MachineNames([[kitchen, name]]));
+    const claims = ROLES.map((role, i) => ({ role, number: i + 1 }));
+    const bytes = new Talker({ peer: kitchen }).beat({ coordinator: kitchen, term: 1, claims });
+    heard.hear({ ...datagram(bytes), from: '192.168.178.120' });
+
+    const screen = screenOf(heard);
+    t.match(screen, /coordinator,\s+gateway,\s+users,\s+music,\s+recommendations\n/);
+    t.same(
+      screen.split('\n').filter((line) => widthOf(line) > 80),
+      [],
+    );
+  }
+});
+
+t.test('the elections tab lists each event once, with its reason, and keeps every step', async (t) => {
+  const heard = listener();
+  const first = new Talker({ peer: kitchen });
+  const second = new Talker({ peer: study });
+  const hear = (ms: number, bytes: Buffer): unknown => heard.hear(datagram(bytes, ms));
+  const claims = (['users', 'music'] as const).map((role, i) => ({ role, number: i + 1 }));
+  const logHandOver = (ms: number, { role, number }: (typeof claims)[number]): unknown => {
+    const token = { term: 2, coordinator: study, number };
+    const value = HANDOVER.encode({ role, from: kitchen, to: study, token, why: 'silent', at: 0, rest: [] });
+    return hear(ms, second.operation(10 + number, `handover/0${number}`, value));
+  };
+  hear(0, first.beat({ coordinator: kitchen, term: 1, claims }));
+  hear(0, second.beat({ coordinator: kitchen, term: 1 }));
+
+  // The second attempt at the election is a step of its own.
+  for (const ms of [2_000, 2_100, 5_000]) hear(ms, second.say({ kind: 'election', rank: 1, term: 1 }));
+  hear(5_100, second.pulse({ coordinator: study, term: 2 }));
+  for (const ms of [5_100, 5_200, 5_400]) hear(ms, second.say({ kind: 'coordinator', term: 2 }));
+  const won = ELECTION.encode({ coordinator: study, before: kitchen, term: 2, reason: 'silent', at: 0, rest: [] });
+  hear(5_400, second.operation(10, 'election/00', won));
+
+  // One hand-over is logged before the pulse that shows it, and one after.
+  for (const claim of claims.slice(0, 1)) logHandOver(5_500, claim);
+  hear(5_500, second.pulse({ coordinator: study, term: 2, claims }));
+  for (const claim of claims.slice(1)) logHandOver(5_600, claim);
+  hear(9_000, first.pulse({ coordinator: study, term: 2 }));
+  hear(9_100, first.pulse({ coordinator: kitchen, term: 3, claims: claims.slice(1) }));
+
+  const items = screenOf(heard, '3')
+    .replaceAll(/\n {22}/g, ' ')
+    .match(/(?<=^\d\d:\S+ \w+ +)\S.*/gm);
+  t.same(items, [
+    'Bully election: candidate with rank 1, latest known term 1',
+    'Bully election: candidate with rank 1, latest known term 1',
+    'study won the Bully election, term 2: kitchen stopped responding',
+    'users and music moved from kitchen to study: kitchen stopped responding',
+    'kitchen won the Bully election, term 3',
+    'music moved from study to kitchen',
+  ]);
+  t.equal(screenOf(heard).match(/Bully coordinator/g)?.length, 3, 'the messages tab still shows every datagram');
+});
+
+t.test('a value of one byte is counted in the singular', async (t) => {
+  const heard = listener();
+  const talker = new Talker();
+  for (const [i, key] of ['holding/x', 'election/00'].entries())
+    heard.hear(datagram(talker.operation(i + 1, key, Uint8Array.of(1)), 0, 'catalog'));
+  t.match(screenOf(heard, '2'), /holding\/x \(1 byte\)\n.*\(1 byte, /);
 });
 
 t.test('a narrow screen names the list that it shows, and numbers the others', async (t) => {

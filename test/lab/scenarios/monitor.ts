@@ -99,14 +99,18 @@ t.test('a monitor beside three peers', { skip: skip || programMissing(), timeout
   );
 });
 
-t.test('a monitor behind blocked multicast points to doctor', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
-  const lab = await Lab.create({ name: 'monitor-blocked', hosts: 2 });
-  t.teardown(() => lab.close());
-  await lab.block('multicast', 'all');
-  const [own] = (await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })))) as [Peer, Peer];
+t.test(
+  'a monitor behind blocked multicast points to doctor',
+  { skip: skip || programMissing(), timeout: TEST_MS },
+  async (t) => {
+    const lab = await Lab.create({ name: 'monitor-blocked', hosts: 2 });
+    t.teardown(() => lab.close());
+    await lab.block('multicast', 'all');
+    const [own] = (await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })))) as [Peer, Peer];
 
-  const argv = ['-c', 'exec "$@" 2>&1', 'sh', process.execPath, PROGRAM, 'monitor', '--data', own.data];
-  const monitor = own.host.spawn('sh', argv, { name: 'monitor' });
-  await monitor.line((line) => /^ {2}\S.* doctor/.test(line), { what: 'the advice', timeoutMs: PATIENCE_MS });
-  t.match(monitor.lines().join('\n'), 'Only h1 has been heard so far');
-});
+    const argv = ['-c', 'exec "$@" 2>&1', 'sh', process.execPath, PROGRAM, 'monitor', '--data', own.data];
+    const monitor = own.host.spawn('sh', argv, { name: 'monitor' });
+    await monitor.line((line) => /^ {2}\S.* doctor/.test(line), { what: 'the advice', timeoutMs: PATIENCE_MS });
+    t.match(monitor.lines().join('\n'), 'Only h1 has been heard so far');
+  },
+);

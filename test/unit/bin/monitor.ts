@@ -350,7 +350,7 @@ t.test('the elections tab lists each event once, with its reason, and keeps ever
   const claims = (['users', 'music'] as const).map((role, i) => ({ role, number: i + 1 }));
   const logHandOver = (ms: number, { role, number }: (typeof claims)[number]): unknown => {
     const token = { term: 2, coordinator: study, number };
-    const value = HANDOVER.encode({ role, from: kitchen, to: study, token, why: 'silent', at: 0, rest: [] });
+    const value = HANDOVER.encode({ role, from: kitchen, to: study, token, why: 'silent', at: 0 });
     return hear(ms, second.operation(10 + number, `handover/0${number}`, value));
   };
   hear(0, first.beat({ coordinator: kitchen, term: 1, claims }));
@@ -360,7 +360,7 @@ t.test('the elections tab lists each event once, with its reason, and keeps ever
   for (const ms of [2_000, 2_100, 5_000]) hear(ms, second.say({ kind: 'election', rank: 1, term: 1 }));
   hear(5_100, second.pulse({ coordinator: study, term: 2 }));
   for (const ms of [5_100, 5_200, 5_400]) hear(ms, second.say({ kind: 'coordinator', term: 2 }));
-  const won = ELECTION.encode({ coordinator: study, before: kitchen, term: 2, reason: 'silent', at: 0, rest: [] });
+  const won = ELECTION.encode({ coordinator: study, before: kitchen, term: 2, reason: 'silent', at: 0 });
   hear(5_400, second.operation(10, 'election/00', won));
 
   // One hand-over is logged before the pulse that shows it, and one after.

@@ -132,7 +132,7 @@ function silenceLines(heard: TrafficLog, { width, height, colors }: ScreenOption
   const notice = height >= NOTICE_HEIGHT ? silenceNotice(heard) : undefined;
   if (!notice) return [];
 
-  const command = wrap(notice.command, { width: width - 2, most: 2 }).map((line) => `  ${line}`);
+  const command = wrap(notice.command, { width: width - 2, most: 4 }).map((line) => `  ${line}`);
   return [...wrap(notice.text, { width, most: 3 }), ...command].map(colors.yellow);
 }
 

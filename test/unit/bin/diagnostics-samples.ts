@@ -44,6 +44,14 @@ t.test("the manual's screen of doctor is what it prints for blocked multicast", 
   t.equal(doctorSample.trimEnd().split('\n').slice(2).join('\n'), printed);
 });
 
+t.test("the README's table of computers is part of the manual's screen of monitor", async (t) => {
+  const readme = readFileSync(join(import.meta.dirname, '../../../../README.md'), 'utf8');
+  const table = readme.match(/^COMPUTER[^…]+/m)?.[0].trimEnd().split('\n') ?? [];
+
+  t.equal(table.length, 4);
+  for (const line of table) t.ok(monitorSample.replace('1 ms', '0 ms').includes(line), line);
+});
+
 t.test("the manual's screen of monitor has the columns, roles, tabs and keys that it shows", async (t) => {
   const kitchen = new Talker();
   const heard = new TrafficLog({

@@ -275,7 +275,9 @@ t.test('the packed documents link only to packed files', async (t) => {
     ['README.md', 'LICENSE', ...files].some((entry) => join(path, sep).startsWith(join(entry, sep)));
   const targets = documents.filter(isPacked).flatMap((document) => {
     const links = [...withoutCode(read(document)).matchAll(/\]\((?![a-z]+:)([^)#\s]+)/g)];
-    return links.map(([, path = '']) => join(dirname(document), path));
+    // The README is also the repository's front page, where it links each mechanism to its source.
+    const isSource = (path: string): boolean => document === 'README.md' && path.endsWith('.ts');
+    return links.map(([, path = '']) => join(dirname(document), path)).filter((path) => !isSource(path));
   });
   t.ok(targets.length > 20);
   t.strictSame(targets.filter((path) => !isPacked(path)), []);

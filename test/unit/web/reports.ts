@@ -25,6 +25,7 @@ async function phoneWith(t: Test, reports: readonly object[]) {
   };
   const web = await openPage(t, (request) => {
     if (request.path === '/api/session') return Response.json({ open: true, networkTags: [computer.networkTag] });
+    if (request.method === 'GET') return errorResponse(404, 'NOT_FOUND');
     const refusal = computer.refuse(request);
     if (!refusal) computer.received.push(request.body);
     return refusal ?? Response.json({ id: 'saved' });

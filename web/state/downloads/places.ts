@@ -8,11 +8,15 @@ import { isConnected } from '../../api/connection.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { offline } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
+import { queueOldBookmarks } from '../player/bookmarks.ts';
 import { isAtHome, owner } from './owner.ts';
 
 async function send(): Promise<void> {
   const who = owner.peek();
-  if (!who?.outbox.places().length || !isConnected.peek() || !(await isAtHome(who))) return;
+  if (!who) return;
+
+  queueOldBookmarks();
+  if (who.outbox.places().length === 0 || !isConnected.peek() || !(await isAtHome(who))) return;
 
   const places = who.outbox.places().slice(0, PLACES_MAX);
   const body = { profile: profile.peek(), networkTag: who.networkTag, places, sentAt: Date.now() };

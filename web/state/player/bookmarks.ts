@@ -20,7 +20,11 @@ interface Entry {
   readonly isLocal?: boolean;
 }
 
-type Bookmark = Entry & Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs'>;
+interface Bookmark extends Entry, Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs'> {
+  /** True once a local bookmark has been put into the outbox, which release 0.8 and earlier didn't do. */
+  readonly isQueued?: boolean;
+}
+
 type Finished = Entry & Pick<FinishedJson, 'finishedAtMs'>;
 
 interface Saved {
@@ -68,8 +72,21 @@ export function bookmarkLocally(song: SongJson, positionMs: number): void {
   const ids = new Set([song.id]);
   const resumeMs = hasBegun ? positionMs : (bookmarks.peek().get(song.id)?.resumeMs ?? 0);
   const bookmark = { songIds: [song.id], resumeMs, audiobook, changedAtMs: nextTime(), isLocal: true };
-  save([bookmark, ...without(all, ids)], hasBegun ? without(finished, ids) : finished);
+  save([{ ...bookmark, isQueued: true }, ...without(all, ids)], hasBegun ? without(finished, ids) : finished);
   offline.places?.add({ song: song.id, positionMs: resumeMs, at: Date.now() });
+}
+
+/** Queues the positions that an earlier release saved only in this browser. The next sync would otherwise take them for
+ *  sent, and replace them with the computer's older ones. */
+export function queueOldBookmarks(): void {
+  const { all, finished } = own.peek();
+  const old = all.filter(({ isLocal, isQueued }) => isLocal && !isQueued);
+  if (old.length === 0) return;
+
+  for (const { songIds, resumeMs, changedAtMs } of old)
+    offline.places?.add({ song: songIds[0] as string, positionMs: resumeMs, at: changedAtMs });
+  const marked = all.map((bookmark) => (old.includes(bookmark) ? { ...bookmark, isQueued: true } : bookmark));
+  save(marked, finished);
 }
 
 /** Marks recordings as finished or unfinished. Either way they lose their bookmarks. */

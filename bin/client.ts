@@ -22,11 +22,12 @@ import type { SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
+import { redirectAdvice } from '../lib/system/command.ts';
 import { systemClock } from '../lib/time.ts';
 import { type Running, RUNNING_FILE, STARTING_FILE } from '../peer/core/running.ts';
 import { isAlive } from './is-alive.ts';
 import { printable } from './output/text.ts';
-import { program } from './program.ts';
+import { program, withFullCommand } from './program.ts';
 
 const BROWSE_MS = 1_500;
 /** A peer usually answers at once. */
@@ -61,10 +62,18 @@ export class Client {
   readonly url: string;
   /** Proof of who asks: the machine, or a person. */
   readonly #login: Readonly<Record<string, string>> | undefined;
+  /** The name of the computer, if it is not this one. */
+  readonly #remoteName: string | undefined;
 
-  private constructor(url: string, login?: Readonly<Record<string, string>>) {
+  private constructor(url: string, login?: Readonly<Record<string, string>>, remoteName?: string) {
     this.url = url;
     this.#login = login;
+    this.#remoteName = remoteName;
+  }
+
+  /** Makes the advice in a text about this peer lead to it, whether it runs on this computer or on another. */
+  addressAdvice(text: string): string {
+    return this.#remoteName === undefined ? withFullCommand(text) : redirectAdvice(text, this.#remoteName, program);
   }
 
   /** The peer of this data folder.
@@ -83,7 +92,7 @@ export class Client {
     if (client) return client;
     await failIfStarting(dataFolder);
     for (const { host, httpPort, name } of await browse()) {
-      const found = new Client(`http://${host}:${httpPort}`);
+      const found = new Client(`http://${host}:${httpPort}`, undefined, printable(name) || host);
       if ((await found.#health(ANSWER_MS)) !== 'ok') continue;
       process.stderr.write(`spotify-peer is not running on this computer. Using ${printable(name) || host} instead.\n`);
       return found;
@@ -233,7 +242,7 @@ export class Client {
     }
     throw new PeerError(
       error?.code ?? 'NOT_FOUND',
-      error?.message ?? `the request failed with HTTP status ${answer.statusCode}`,
+      this.addressAdvice(error?.message ?? `the request failed with HTTP status ${answer.statusCode}`),
     );
   }
 }

@@ -12,7 +12,7 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
   readonly isDownload?: boolean;
 };
 
-/** `plainProgram` names no data folder. It is for help and its examples. */
+/** `plainProgram` names no data folder. It is for help, and for commands below a line that names another computer. */
 export const {
   program: plainProgram,
   inFolder,

@@ -10,7 +10,8 @@ import { Client } from '../client.ts';
 import { agrees, askYesOrNo, confirm } from '../confirm.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { addDiskAdvice, backupDiskLines, onlyThereText, runOn } from '../output/backup-disks.ts';
+import { runOnComputer } from '../output/advice.ts';
+import { addDiskAdvice, backupDiskLines, onlyThereText } from '../output/backup-disks.ts';
 import { otherFilesLines } from '../output/other-files.ts';
 import { print } from '../output/print.ts';
 import { missingText } from '../output/restore-offers.ts';
@@ -37,8 +38,8 @@ async function fetchDisks(client: Client): Promise<readonly DiskJson[]> {
 }
 
 async function printDisks(client: Client, backupDisks: readonly DiskJson[]): Promise<void> {
-  const { peer, catalog } = await client.status();
-  for (const line of backupDiskLines({ backupDisks }, peer.id)) print(line);
+  const { peer, members, catalog } = await client.status();
+  for (const line of backupDiskLines({ backupDisks }, { peer, members })) print(line);
   for (const line of otherFilesLines(catalog.otherFiles)) print(line);
 }
 
@@ -131,11 +132,11 @@ export async function addDisk(client: Client, folder: string, { withData, yes }:
 }
 
 /** People who make their house private may have forgotten that a disk gets their data. */
-export function warnAboutUserData({ peer, copies }: StatusJson): void {
+export function warnAboutUserData({ peer, members, copies }: StatusJson): void {
   const disks = copies?.protection?.backupDisks ?? [];
   for (const disk of disks.filter(({ withData }) => withData)) {
     note(`Warning: the backup disk ${disk.name} still gets everyone's playlists, likes and history, unencrypted.`);
-    note(`To stop that, ${runOn(disk, peer.id, 'add-without-data')}`);
+    note(`To stop that, ${runOnComputer(disk.computer, { peer, members }, 'backup-disk add DIR --no-with-data')}`);
   }
 }
 

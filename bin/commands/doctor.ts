@@ -23,7 +23,7 @@ import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
-import { version } from '../program.ts';
+import { version, withFullCommand } from '../program.ts';
 import { rememberedMachines } from './remembered-machines.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
@@ -82,13 +82,15 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
     status?.copies ? elsewhereLines(status.copies) : [],
   ].filter((hint) => hint.length > 0);
+  // The report above is for other people, so only what is printed names this computer's folders.
+  const advised = findings.map((finding) => ({ ...finding, advice: withFullCommand(finding.advice) }));
   if (json) {
-    const output = { findings, mesh, hints: hints.map((hint) => hint.join(' ')), report: reportFile };
+    const output = { findings: advised, mesh, hints: hints.map((hint) => hint.join(' ')), report: reportFile };
     process.stdout.write(`${JSON.stringify(output)}\n`);
     return;
   }
 
-  const lines = examinationLines(network.name, interfaces, { findings, mesh });
+  const lines = examinationLines(network.name, interfaces, { findings: advised, mesh });
   for (const hint of hints) lines.push('', ...hint);
   if (reportFile) lines.push('', ...savedReportLines(reportFile, localPeer));
   process.stdout.write(`${lines.join('\n')}\n`);

@@ -1,20 +1,23 @@
 import { renderUnicodeCompact } from 'uqr';
 import type { NetworkJson } from '../../lib/api/network.ts';
+import type { MemberJson } from '../../lib/api/status.ts';
 import { passphraseWarning } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { COPIES_MAX } from '../../lib/limits.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { followMovedProfile } from '../options/network-profiles.ts';
 import { profileOf } from '../options/profile.ts';
-import { exposureNotices } from '../output/exposure.ts';
+import { needsEarlierSpellings, spelledFor } from '../output/advice.ts';
+import { exposureNotices, trustedNetworksLines } from '../output/exposure.ts';
 import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { restoreCopiesCommand } from '../output/recovery.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
-import { program, startLine } from '../program.ts';
+import { plainProgram, program, startLine } from '../program.ts';
 import { warnAboutUserData } from './backup-disks.ts';
 import { handOverLastCopies } from './hand-over.ts';
 import { bringData, type BringOptions, chooseExposure, chooseWhoseData,  confirmMerge, heldBackLines, type MoveOptions, peopleLines } from './network-people.ts';
@@ -27,13 +30,18 @@ export interface NetworkOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-export const show = (options: NetworkOptions): Promise<void> => print(options, async (_client, network) => network);
+export const show = (options: NetworkOptions): Promise<void> => print(options, async (_client, network) => network, trustedLines);
+
+function trustedLines(network: NetworkJson): string {
+  const lines = trustedNetworksLines(network);
+  return lines.length > 0 ? `\n${lines.join('\n')}\n` : '';
+}
 
 /** Machines that are here stay in the network as it was until they join the closed one. */
 export async function close({ newKey = false, passphrase, restorePrivate, ...options }: NetworkOptions & { readonly restorePrivate?: boolean; readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
   if (passphrase) warnAboutPassphrase(passphrase.join(' '));
   let hasEarlierAccounts = false;
-  let others: readonly string[] = [];
+  let others: readonly MemberJson[] = [];
   const ask = async (client: Client, before: NetworkJson): Promise<NetworkJson> => {
     others = await machinesHere(client);
     const status = before.open ? await client.status() : undefined;
@@ -42,13 +50,13 @@ export async function close({ newKey = false, passphrase, restorePrivate, ...opt
     hasEarlierAccounts = network.heldBack !== undefined;
     return network;
   };
-  await print(options, ask, (network) => `${others.length > 0 && !network.joining?.length ? `These computers need to join with the code: ${others.join(', ')}\n` : ''}${cameLine(network)}`);
+  await print(options, ask, (network) => `${others.length > 0 && !network.joining?.length ? `These computers need to join with the code: ${namesOf(others)}\n` : ''}${olderJoinLine(others, network)}${cameLine(network)}`);
   if (!options.json && !hasEarlierAccounts) await makeFirstOwner({ ...options, profile: profileOf(options) });
 }
 
 /** Machines that are here stay in the closed network until they open it too. */
 export async function open(options: MoveOptions): Promise<void> {
-  let others: readonly string[] = [];
+  let others: readonly MemberJson[] = [];
   const ask = async (client: Client, before: NetworkJson): Promise<NetworkJson> => {
     const body = await chooseExposure(client, 'open', options);
     if (!before.open) {
@@ -57,7 +65,7 @@ export async function open(options: MoveOptions): Promise<void> {
     }
     return client.api('POST /api/network/open', { body });
   };
-  const outside = (): string => (others.length > 0 ? `Still in the private house: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
+  const outside = (): string => (others.length > 0 ? `Still in the private house: ${namesOf(others)}. To open it there too, ${runOn('each of them', spelledFor(others, 'house open'))}\n` : '');
   await print(options, ask, (network) => outside() + exposedLine(network) + cameLine(network) + stayedLine(network));
 }
 
@@ -128,7 +136,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   const met = await meet(client, network.open ? former : []);
   process.stdout.write(
     met.length > 0
-      ? `Connected to ${met.join(', ')}\n`
+      ? `Connected to ${namesOf(met)}\n`
       : `${network.open ? 'None of its computers is online.' : 'No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly.'} To switch back, run: ${program} house back\n`,
   );
   // Only one previous network is remembered, and this computer may hold its only key.
@@ -174,11 +182,19 @@ const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} house back\nTo share them permanently with ${who}, run: ${program} house join --bring\nFor one person's only, add: --profile NAME\n`;
 };
 
-const machinesHere = async (client: Client, except: readonly string[] = []): Promise<string[]> =>
-  (await client.status()).members.filter(({ id, state, apart }) => state === 'alive' && apart == null && !except.includes(id)).map(({ name, id }) => printable(name || shortId(id)));
+const machinesHere = async (client: Client, except: readonly string[] = []): Promise<MemberJson[]> =>
+  (await client.status()).members.filter(({ id, state, apart }) => state === 'alive' && apart == null && !except.includes(id));
 
-/** @returns the names of those who are there, as soon as anybody is and has told which network this is, or nobody after a while */
-async function meet(client: Client, except: readonly string[]): Promise<string[]> {
+const namesOf = (members: readonly MemberJson[]): string => members.map(({ name, id }) => printable(name || shortId(id))).join(', ');
+
+function olderJoinLine(others: readonly MemberJson[], { code }: NetworkJson): string {
+  const older = others.filter(needsEarlierSpellings);
+  if (older.length === 0 || code === null) return '';
+  return `An older release spells the command differently, so ${runOn(namesOf(older), spelledFor(older, `house join ${code}`))}\n`;
+}
+
+/** @returns those who are there, as soon as anybody is and has told which network this is, or nobody after a while */
+async function meet(client: Client, except: readonly string[]): Promise<MemberJson[]> {
   for (const end = performance.now() + MEET_MS; ; ) {
     const { network } = await client.status();
     const here = await machinesHere(client, except);
@@ -220,7 +236,7 @@ function describeCode({ name, open, code, away }: NetworkJson): string {
     'To add a computer, run this on it and enter the code:',
     `  ${startLine('--network-key -')}`,
     'Or, if spotify-peer is already running on it:',
-    `  ${program} network join ${code}`,
+    `  ${plainProgram} house join ${code}`,
   ];
   return `${[...lines, ...(hasRoomForQrCode(process.stdout) ? ['', renderUnicodeCompact(code)] : [])].join('\n')}\n`;
 }

@@ -16,10 +16,10 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
   const client = await Client.any(dataFolder(options));
   const peer = words.length > 0 ? await findComputer(client, words.join(' '), [({ forgotten }) => !forgotten]) : undefined;
   const answer = await client.api('GET /api/safe', { query: { peer: peer?.id } });
-  const name = peer && (peer.name || shortId(peer.id));
+  const asked = peer && { id: peer.id, name: peer.name || shortId(peer.id) };
   const status = json ? undefined : await client.status();
   const report = status && (await fetchReport(client, { ...status, copies: answer }));
-  process.stdout.write(`${report ? safeText(answer, report, name) : JSON.stringify(answer)}\n`);
+  process.stdout.write(`${report ? client.addressAdvice(safeText(answer, report, asked)) : JSON.stringify(answer)}\n`);
   if (status?.copiesDiskMissing && status.peer.id === peer?.id) {
     process.stdout.write(`That doesn't include the songs on a disk that is missing. ${COPIES_DISK_MISSING}\n`);
     process.exitCode = FAILED;

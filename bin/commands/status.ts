@@ -38,6 +38,6 @@ export async function status({ files, otherFiles, json, ...options }: StatusOpti
   const addresses = await client.api('GET /api/addresses').catch(() => []);
   const urls = addresses.map(({ url }) => url);
   const report = await fetchReport(client, current);
-  process.stdout.write(`${statusText(report, lookOf(process.stdout), urls)}\n`);
-  for (const line of problemLines(report, 'people')) process.stderr.write(`${line}\n`);
+  process.stdout.write(`${client.addressAdvice(statusText(report, lookOf(process.stdout), urls))}\n`);
+  for (const line of problemLines(report, 'people')) process.stderr.write(`${client.addressAdvice(line)}\n`);
 }

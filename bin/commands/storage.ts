@@ -9,6 +9,7 @@ import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseRate, parseSize } from '../options/sizes.ts';
+import type { House } from '../output/advice.ts';
 import { backupDiskLines, onlyThereText } from '../output/backup-disks.ts';
 import { otherFilesLines } from '../output/other-files.ts';
 import { FAILED } from '../exit.ts';
@@ -76,7 +77,7 @@ function offsiteLines(offsite: OffsiteJson): string[] {
   ];
 }
 
-function storageText(storage: StorageJson, data: DataOnDiskJson | undefined, self: string): string {
+function storageText(storage: StorageJson, data: DataOnDiskJson | undefined, house: House): string {
   const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy, diskId } = storage;
   const limit = diskId || (fullCopy && !isFolderMissing) ? '' : ` of ${formatBytes(cacheBytes)}`;
   const missing = diskId ? ' (missing)' : ' (missing, so the data folder is used for now)';
@@ -89,7 +90,7 @@ function storageText(storage: StorageJson, data: DataOnDiskJson | undefined, sel
     ...(diskId ? [`copies     up to ${formatBytes(cacheBytes)} on this computer`] : []),
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
-    ...backupDiskLines(storage, self),
+    ...backupDiskLines(storage, house),
   ].join('\n');
 }
 
@@ -167,8 +168,8 @@ export async function storage(options: StorageOptions): Promise<void> {
   if (withData && data?.error) process.exitCode = FAILED;
 
   if (json) return void process.stdout.write(`${JSON.stringify({ ...current, data })}\n`);
-  const { peer, catalog } = await client.status();
-  process.stdout.write(`${storageText(current, data, peer.id)}\n`);
+  const { peer, members, catalog } = await client.status();
+  process.stdout.write(`${storageText(current, data, { peer, members })}\n`);
   if (!current.backupDisks?.length) return;
   for (const line of otherFilesLines(catalog.otherFiles)) process.stdout.write(`${line}\n`);
 }

@@ -49,6 +49,7 @@ export async function untrust(options: TrustOptions): Promise<void> {
   const network = await client.api('POST /api/network/untrust', { body: { interface: options.interface } });
   const effect =
     "Devices on it can't use this computer any more. Run the same command on your other computers here.\n" +
-    `Computers that have already joined stay in your house. To find and remove a stranger's, run '${program} status' and '${program} forget NAME'.`;
+    `Computers that have already joined stay in your house. To find a stranger's, run: ${program} status\n` +
+    `To remove it, run: ${program} forget NAME`;
   report(network, options, `No longer trusting ${chosenLans(network, options)}.`, effect);
 }

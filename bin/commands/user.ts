@@ -4,7 +4,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { Passwords } from '../options/passwords.ts';
+import { NoAnswerError, Passwords } from '../options/passwords.ts';
 import { warnOfLockedPeople } from '../output/locked-people.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -183,6 +183,10 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
       },
     });
     process.stdout.write(madeLine(made));
+  } catch (error) {
+    if (!(error instanceof NoAnswerError)) throw error;
+    const advice = `to add one, run: ${program} user add NAME --owner`;
+    throw new PeerError('BAD_USAGE', `the house is private now, but has no owner; ${advice}`, { cause: error });
   } finally {
     passwords.close();
   }

@@ -11,6 +11,13 @@ export interface PasswordsOptions {
   readonly fromStdin: boolean;
 }
 
+/** Someone pressed Ctrl-C at a question, or the input has ended. */
+export class NoAnswerError extends PeerError {
+  constructor() {
+    super('BAD_USAGE', 'no password was provided');
+  }
+}
+
 interface Reader {
   readonly terminal: Interface;
   readonly lines: AsyncIterator<string>;
@@ -64,6 +71,10 @@ export class Passwords {
     this.#isHidden = isHidden;
     try {
       return await this.#next();
+    } catch (error) {
+      // Only Enter ends the line of a visible answer.
+      if (!isHidden) process.stderr.write('\n');
+      throw error;
     } finally {
       this.#isHidden = false;
       if (isHidden) process.stderr.write('\n');
@@ -72,7 +83,7 @@ export class Passwords {
 
   async #next(): Promise<string> {
     const { value, done } = await this.#open().lines.next();
-    if (done) throw new PeerError('BAD_USAGE', 'no password was provided');
+    if (done) throw new NoAnswerError();
     return value;
   }
 

@@ -3,38 +3,22 @@ import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
 import { diskProblems, isOnMusicDisk } from '../../lib/problems/backups.ts';
 import type { Detected, DiskProblemKind } from '../../lib/problems/kinds.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
+import { type House, runOnComputer } from './advice.ts';
 import { shareAgainAdvice } from './left-out.ts';
 import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
 export type Paint = (line: string) => string;
 
 interface View {
-  /** This computer's ID. */
-  readonly self: string;
+  readonly house: House;
   readonly isOneOfMany: boolean;
 }
 
 const SAME_DISK =
   "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
 export const addDiskAdvice = (): string => `To add a backup disk: ${program} backup-disk add DIR`;
-
-/** Advice for another computer uses a command's earlier spelling, because that computer may run an older release. */
-const DISK_COMMANDS = {
-  add: { current: 'backup-disk add DIR', earlier: 'storage --full-copy --folder DIR' },
-  'add-with-data': { current: 'backup-disk add DIR --with-data', earlier: 'storage --with-data' },
-  'add-without-data': {
-    current: 'backup-disk add DIR --no-with-data',
-    earlier: 'storage --full-copy --folder DISK --no-with-data',
-  },
-} as const;
-
-/** Advice to run a command on the disk's computer. @param self this computer's ID */
-export function runOn({ computer }: DiskJson, self: string, command: keyof typeof DISK_COMMANDS): string {
-  const { current, earlier } = DISK_COMMANDS[command];
-  if (computer.id === self) return `run: ${program} ${current}`;
-  return `run this on ${printable(computer.name)}: ${program} ${earlier}`;
-}
 
 export const dateOf = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'medium' });
 
@@ -54,10 +38,10 @@ function offlineText({ state, computer, seenAtMs }: DiskJson): string {
   return `${effect}, because ${printable(computer.name)} is offline${seen}.`;
 }
 
-function stateText(disk: DiskJson, self: string): string {
+function stateText(disk: DiskJson, house: House): string {
   if (disk.isComputerOffline) return offlineText(disk);
   const left = plural(disk.songsLeft, 'song');
-  const run = runOn(disk, self, 'add');
+  const run = runOnComputer(disk.computer, house, 'backup-disk add DIR');
   return {
     copying:
       disk.bytesLeft === 0
@@ -85,25 +69,24 @@ function progressText(disk: DiskJson): string {
   return `${state === 'unrecognised' ? 'not recognised' : progress}${unplugging}`;
 }
 
-function userDataLines(disk: DiskJson, { self }: View): string[] {
+function userDataLines(disk: DiskJson, { house }: View): string[] {
   const { state, userData, dataSavedAtMs, computer } = disk;
   if (!userData || state === 'unrecognised') return [];
-  const run = `run this on ${printable(computer.name)}: ${program}`;
   const text = {
     saved: 'up to date',
     pending: 'recent changes will be saved shortly; keep it connected',
-    failed: `not saved. To see why, ${run} storage`,
-    outranked: `a restore would choose earlier ones. To combine them, ${run} restore --from DISK --with-data`,
+    failed: `not saved. To see why, ${runOnComputer(computer, house, 'storage')}`,
+    outranked: `a restore would choose earlier ones. To combine them, ${runOnComputer(computer, house, 'restore --from DISK --with-data')}`,
     unknown: dataSavedAtMs ? `last saved on ${dateOf(dataSavedAtMs)}` : 'recent changes may be missing',
     off: 'not included',
-    nowhere: `no current backup on any disk or other computer. To include them, ${runOn(disk, self, 'add-with-data')}`,
+    nowhere: `no current backup on any disk or other computer. To include them, ${runOnComputer(computer, house, 'backup-disk add DIR --with-data')}`,
   }[userData];
   return [`  Playlists and likes: ${text}`];
 }
 
-const heldDeletedLines = (songs: number, why: string): string[] => [
+const heldDeletedLines = (songs: number, why: string, restore: string): string[] => [
   `  It still keeps ${plural(songs, 'song')}${why} changed or deleted within a week.`,
-  `  To get them back: ${program} restore --from DISK --to DIR`,
+  `  To get them back, ${restore}`,
 ];
 
 const heldLeftOutLines = (songs: number): string[] => [
@@ -111,29 +94,33 @@ const heldLeftOutLines = (songs: number): string[] => [
   `  ${shareAgainAdvice()}`,
 ];
 
-function heldLines({ heldSongs, heldLeftOut = 0 }: DiskJson): string[] {
+function heldLines({ heldSongs, heldLeftOut = 0, computer }: DiskJson, { house }: View): string[] {
   const deleted = heldSongs - heldLeftOut;
   const why = heldLeftOut === 0 ? ', because most of its music was' : ` that ${deleted === 1 ? 'was' : 'were'}`;
+  const restore = runOnComputer(computer, house, 'restore --from DISK --to DIR');
   return [
     ...(heldLeftOut > 0 ? heldLeftOutLines(heldLeftOut) : []),
-    ...(deleted > 0 ? heldDeletedLines(deleted, why) : []),
-    `  If that was on purpose: ${program} empty-trash`,
+    ...(deleted > 0 ? heldDeletedLines(deleted, why, restore) : []),
+    `  If that was on purpose, ${runOnComputer(computer, house, 'empty-trash')}`,
   ];
 }
 
-const cannotTellLines = ({ name, computer }: DiskJson): string[] => [
+const cannotTellLines = ({ name, computer }: DiskJson, { house }: View): string[] => [
   `Can't tell whether ${printable(name)} and the music are on separate disks, so it doesn't count yet.`,
-  printable(`  If they are, run this on ${computer.name}: ${program} storage --separate ${quoted(name)}`),
+  printable(`  If they are, ${runOnComputer(computer, house, `storage --separate ${quoted(name)}`)}`),
 ];
 
 /** Explains a music folder inside a backup. */
-function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): string[] {
+function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson, { house }: View): string[] {
   const sharers = sharedBy.join(' and ');
+  // The report names these computers without their IDs, so a name that two computers have counts as the other one.
+  const isHere = sharers === house.peer.name && !house.members.some((member) => member.name === sharers);
+  const remove = isHere ? `run: ${program} folders remove DIR` : runOn(sharers, 'folders remove DIR');
   return [
     `A music folder on ${sharers} is inside the backup on ${name}, so that backup doesn't make its songs safe.`,
     cannotPause
       ? `${computer.name} runs release 0.6, which can move and erase those songs. Update it now, and don't empty the trash until then.`
-      : `To resume the backup, copy those songs to another music folder, and then run on ${sharers}: ${program} folders remove DIR`,
+      : `To resume the backup, copy those songs to another music folder, and then ${remove}`,
   ].map((line) => `  ${printable(line)}`);
 }
 
@@ -141,8 +128,8 @@ function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): 
 type Part = 'above' | 'state' | 'data' | 'below';
 type DiskText = (disk: DiskJson, view: View) => string[];
 
-const stateLines: DiskText = (disk, { self, isOneOfMany }) => [
-  `The backup disk ${isOneOfMany ? `${printable(disk.name)} ` : ''}${stateText(disk, self)}`,
+const stateLines: DiskText = (disk, { house, isOneOfMany }) => [
+  `The backup disk ${isOneOfMany ? `${printable(disk.name)} ` : ''}${stateText(disk, house)}`,
 ];
 
 const sameDiskLines: DiskText = ({ name }, { isOneOfMany }) => [
@@ -185,13 +172,13 @@ function diskLines(disk: DiskJson, problems: readonly Detected[], view: View, wa
 
 export function backupDiskLines(
   { backupDisks = [], backupDisk }: Partial<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>>,
-  self: string,
+  house: House,
   warn: Paint = String,
   problems: readonly Detected[] = backupDisks.flatMap((disk) => diskProblems(disk, false)),
 ): string[] {
   if (backupDisks.length > 0)
     return backupDisks.flatMap((disk) =>
-      diskLines(disk, problems, { self, isOneOfMany: backupDisks.length > 1 }, warn),
+      diskLines(disk, problems, { house, isOneOfMany: backupDisks.length > 1 }, warn),
     );
   // Release 0.5 and earlier only report their own disk.
   if (backupDisk?.state === 'same-disk') return [warn(SAME_DISK)];

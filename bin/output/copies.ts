@@ -3,7 +3,10 @@ import type { DistantLink, LeavingJson, PinJson, PinnedCollectionJson, SafeJson 
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../../lib/leave-wait.ts';
+import type { Named } from '../../lib/problems/kinds.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
+import { type House, runOnComputer } from './advice.ts';
 import { shortfallLines, unreadableText } from './copy-obstacles.ts';
 import { lostFolderLines, problemLines, type Report } from './problems.ts';
 import { offlineText, protectionLines } from './protection.ts';
@@ -37,7 +40,7 @@ export function elsewhereLines({ wanted, songs, toDo, elsewhere = [] }: Counted)
   if (lacking <= toDo || elsewhere.length === 0) return [];
   return [
     ...elsewhere.map(({ id, name, link }) => `No automatic copies are exchanged with ${printable(name) || shortId(id)}, because ${LINK_OBSTACLES[link]}.`),
-    `To copy songs anyway, run this on the computer that should keep the copies: ${program} storage --offsite`,
+    `To copy songs anyway, ${runOn('the computer that should keep the copies', 'storage --offsite')}`,
   ];
 }
 
@@ -83,7 +86,8 @@ function songLines({ songs, total }: { readonly songs: readonly Song[]; readonly
   return total > shown.length ? [...shown, `  … and ${(total - shown.length).toLocaleString('en')} more`] : shown;
 }
 
-const BEFORE_IT_GOES = `Other computers may still delete their copies. Before you remove it for good, run this on it: ${program} retire`;
+const beforeItGoes = (computer: Named, house: House): string =>
+  `Other computers may still delete their copies. Before you remove it for good, ${runOnComputer(computer, house, 'retire')}`;
 
 const unread = (whose: string): string => `The music folders on ${whose} are still being scanned, so some songs may not be counted yet.`;
 
@@ -128,15 +132,15 @@ function vanishingLines(vanishing: NonNullable<SafeJson['vanishing']>, name: str
   return [...lines, ...alsoOn.map((computer) => `Also on ${offlineText(computer)}.`)];
 }
 
-/** @param name of the machine that was asked about */
-export function safeText(safe: SafeJson, report: Report, name?: string): string {
+/** @param asked the machine that was asked about */
+export function safeText(safe: SafeJson, report: Report, asked?: Named): string {
   const { wanted, missing, vanishing, shortfall } = safe;
   const toDo = pendingIn(safe);
-  if (vanishing && name !== undefined) {
-    const shown = printable(name);
+  if (vanishing && asked) {
+    const shown = printable(asked.name);
     const rest = [...unreadThere(vanishing, shown), ...outOfReach(safe)];
-    if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, BEFORE_IT_GOES].join('\n');
-    return [...vanishingLines(vanishing, shown), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
+    if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, beforeItGoes(asked, report.status)].join('\n');
+    return [...vanishingLines(vanishing, shown), ...rest, ...(shortfall ? shortfallLines(shortfall, report.status) : [])].join('\n');
   }
   const elsewhere = elsewhereLines(safe);
   const spread = [
@@ -147,7 +151,7 @@ export function safeText(safe: SafeJson, report: Report, name?: string): string 
     ...problemLines(report, 'missing'),
     ...protectionLines(report),
     ...(safe.protection?.isOnlyComputer && safe.protection.total > 0 ? [] : spread),
-    ...(shortfall ? shortfallLines(shortfall) : []),
+    ...(shortfall ? shortfallLines(shortfall, report.status) : []),
     ...elsewhere,
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
@@ -229,7 +233,7 @@ function whyStuck(leaving: LeavingJson): string {
   if (total === 0 && leaving.verification?.waiting) return `The other computers couldn't verify ${plural(leaving.verification.waiting, 'song')} (check that their disks can be read)`;
   if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'computer')} not responding)` : ''}`;
   if (busy > 0 && busy + silent === others) return "The other computers don't copy songs while they are playing music";
-  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to make room, run this on one: ${program} storage --cache SIZE)`;
+  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to make room, ${runOn('one', 'storage --cache SIZE')})`;
   if (underWay > 0) return 'Other computers are copying these songs, but none has finished for a while';
   return "Other computers have space but couldn't copy these songs (check their logs)";
 }

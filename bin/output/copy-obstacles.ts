@@ -1,26 +1,29 @@
 // Why songs can't be copied or counted: a lack of space, and files that can't be read.
 import type { ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
 import { shortId } from '../../lib/ids.ts';
-import { program } from '../program.ts';
+import { type House, runOnComputer } from './advice.ts';
 import { formatBytes, plural, printable } from './text.ts';
 
 /** The most computers for which a lack of space comes with advice. */
 const COMPUTERS_SHOWN = 3;
 
-function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
+function remedy(
+  { id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number],
+  house: House,
+): string {
   const computer = printable(name) || shortId(id);
   const offer = `To make room for ${formatBytes(bytes)}`;
   if (suggestedCacheBytes === null) return `${offer}, restart ${computer} with a larger --cache`;
   const size = formatBytes(suggestedCacheBytes).replace(' ', '');
   return isDiskTooSmall
-    ? `${offer}, connect a larger disk to ${computer} and run: ${program} storage --folder DIR --cache ${size}`
-    : `${offer}, run this on ${computer}: ${program} storage --cache ${size}`;
+    ? `${offer}, connect a larger disk to ${computer} and ${runOnComputer({ id, name }, house, `storage --folder DIR --cache ${size}`)}`
+    : `${offer}, ${runOnComputer({ id, name }, house, `storage --cache ${size}`)}`;
 }
 
 /** How much space is missing, and where to grant it. */
-export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson): string[] => [
+export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson, house: House): string[] => [
   `${plural(songs, 'song')} can't be copied: ${formatBytes(bytes)} more space is needed`,
-  ...computers.slice(0, COMPUTERS_SHOWN).map(remedy),
+  ...computers.slice(0, COMPUTERS_SHOWN).map((computer) => remedy(computer, house)),
 ];
 
 export function unreadableText({ id, name, songs, folders, folderNames }: UnreadableJson): string {

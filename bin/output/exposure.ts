@@ -3,6 +3,7 @@ import type { JoiningJson, LanJson } from '../../lib/api/network.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { Detected } from '../../lib/problems/kinds.ts';
 import { type Exposure, type ExposureKind, exposureProblems } from '../../lib/problems/network.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
 import { printable } from './text.ts';
 
@@ -18,6 +19,12 @@ const STATES: Readonly<Record<JoiningJson['state'], string>> = {
 const nameOf = ({ peer, name }: Pick<JoiningJson, 'peer' | 'name'>): string => printable(name || shortId(peer));
 
 export const lanText = (lan: LanJson): string => `${lan.subnet} on ${printable(lan.interface)}`;
+
+/** Names the trusted networks among those that this computer is connected to. Empty if there are none. */
+export function trustedNetworksLines({ lans = [] }: Pick<Exposure, 'lans'>): string[] {
+  const rows = lans.filter(({ trusted }) => trusted).map((lan) => `  ${lanText(lan)}${lan.vpn ? ' (VPN)' : ''}`);
+  return rows.length > 0 ? ['Trusted networks that this computer is on:', ...rows] : [];
+}
 
 /** Warns if a trusted LAN is recognised by weaker evidence than its router's hardware address. */
 export function recognitionNotices(lan: LanJson): Notice[] {
@@ -46,7 +53,7 @@ function joiningNotice({ joining }: Detected<'still-open' | 'not-joined'>): Noti
   return [
     'Not all of your computers are private yet. Each stays open, and may keep the shared web address, until it joins:',
     ...joining.map(row),
-    `On each of them, run: ${program} network join CODE`,
+    `To join, ${runOn('each of them', 'house join CODE')}`,
     `If you no longer have one of them, run: ${program} forget NAME`,
   ];
 }
@@ -64,7 +71,8 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   'assumed-network': ({ lan }) => [
     `${lanText(lan)} is assumed to be the network that you trusted before the update, ` +
       'but only its subnet could be compared.',
-    `If this is your home, run '${program} house trust'. If not, run '${program} house untrust'.`,
+    `If this is your home, run: ${program} house trust`,
+    `If not, run: ${program} house untrust`,
   ],
   exposed: ({ host }) => [
     `Anyone on the internet who can reach ${printable(host)} can listen and edit, because of --advertise.`,
@@ -73,7 +81,8 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   'private-nearby': ({ nearby }) => [
     `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,
     "If it is yours, open this computer's web app, and enter an owner's name and password.",
-    `Or get its join code there with '${program} network show', then run: ${program} house join CODE`,
+    `Or, to get its join code, ${runOn('that computer', 'house show')}`,
+    `Then, on this computer, run: ${program} house join CODE`,
   ],
   'still-open': joiningNotice,
   'not-joined': joiningNotice,

@@ -2,6 +2,7 @@
 import type { LeavingJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
 import { doneText } from './copies.ts';
 import { restoreCopiesCommand } from './recovery.ts';
@@ -20,10 +21,10 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
   return [
     songs > 0 &&
       `The other computers keep ${plural(songs, 'song')} as copies. ` +
-        `To turn them into files, stop this computer and run this on one of them: ${restoreCopiesCommand()}`,
+        `To turn them into files, stop this computer and ${runOn('one of them', 'restore --copy-only --to DIR --original-names')}`,
     deleted > 0 &&
       `Not handed over: the last copies of ${plural(deleted, 'deleted song')}. ` +
-        `To keep them, run this on another computer while this one is on: ${program} restore --deleted --to DIR`,
+        `To keep them, ${runOn('another computer while this one is on', 'restore --deleted --to DIR')}`,
     leftBehind > 0 &&
       `Not handed over: ${plural(leftBehind, 'song')} from a previous house. ` +
         `Before you erase this computer, run this here: ${restoreCopiesCommand()}`,
@@ -41,7 +42,7 @@ export function missingFolderLines(
   return computers.map(({ id, name }) => {
     const names = unreadable.find((each) => each.id === id)?.folderNames ?? [];
     const folders = names.map((folder) => `"${printable(folder)}"`).join(', ') || 'the missing folder';
-    const remove = `If it has moved, add its new path there, and then run: ${program} folders remove OLD-PATH`;
+    const remove = `If it has moved, add its new path there, and then ${runOn('it', 'folders remove OLD-PATH')}`;
     return `On ${printable(name) || shortId(id)}, connect the disk with ${folders}. ${remove}`;
   });
 }

@@ -5,7 +5,7 @@ import type { DiskProblemKind, Problem, ProblemKind } from '../../lib/problems/k
 import { type Headline, headlineOf, problemsOf } from '../../lib/problems/problems.ts';
 import { unreachableAdvice, unreachableEvidence } from '../../peer/doctor/unreachable-text.ts';
 import type { Client } from '../client.ts';
-import { program } from '../program.ts';
+import { program, withFullCommand } from '../program.ts';
 import { addDiskAdvice } from './backup-disks.ts';
 import { shortfallLines, unreadableText } from './copy-obstacles.ts';
 import { lossStatusLines } from './database.ts';
@@ -97,7 +97,7 @@ const TEXTS: Texts = {
     `To play ${plural(songs, 'song')} again, ${isUnreachable ? 'reconnect' : 'switch on'} ${printable(computer.name)}`,
   ],
   'copies-disk-missing': () => [COPIES_DISK_MISSING],
-  'no-space': ({ shortfall }) => shortfallLines(shortfall),
+  'no-space': ({ shortfall }, { status }) => shortfallLines(shortfall, status),
   'no-backup': ({ songs }) => [`${songsHave(songs)} no backup. ${addDiskAdvice()}`],
   'no-copy': ({ songs }) => [`${songsHave(songs)} no copy yet. ${addDiskAdvice()}`],
   'copies-on-same-disk': () => [addDiskAdvice()],
@@ -109,7 +109,7 @@ const TEXTS: Texts = {
   copying: ({ songs }) => [`${plural(songs, 'song is', 'songs are')} being copied in the background.`],
   leaving: () => [`leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`],
   'network-trouble': ({ finding }) => [printable(finding.cause), `for help, run: ${program} doctor`],
-  unreachable: ({ member }) => [unreachableEvidence(member), unreachableAdvice(member)],
+  unreachable: ({ member }) => [unreachableEvidence(member), withFullCommand(unreachableAdvice(member))],
   'sync-failing': ({ other, why, attempts, retryInMs }) => [
     `can't sync with ${printable(other.name)}: ${printable(why)}`,
     `${plural(attempts, 'failed attempt')}; retrying ${retryInMs < 1_000 ? 'now' : `in ${formatAge(retryInMs)}`}`,

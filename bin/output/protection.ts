@@ -16,7 +16,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
   if (!protection) return [];
 
   const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
-  if (total === 0) return backupDiskLines(protection, status.peer.id, colors?.yellow, problems);
+  if (total === 0) return backupDiskLines(protection, status, colors?.yellow, problems);
 
   const needsOtherDisk = problems.some(({ kind }) => kind === 'disk-full' || kind === 'disk-not-separate');
   // The total may be too low while a restore is pending or a scan is running, so "N of N safe" would mislead.
@@ -35,7 +35,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
     ...(sameDisk > 0
       ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
-    ...backupDiskLines(protection, status.peer.id, colors?.yellow, problems),
+    ...backupDiskLines(protection, status, colors?.yellow, problems),
     ...(needsOtherDisk ? [addDiskAdvice()] : []),
     ...problemLines(report, 'backup', { colors }),
   ];

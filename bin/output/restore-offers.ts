@@ -27,10 +27,10 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
   // Once there is an owner, only owners may add people.
   const owners = accounts.filter(({ rank }) => rank === 'owner').map(({ name }) => quoted(name));
   const additions = [
-    ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `user add ${quoted(name)}`),
-    ...owners.map((name, i) => `user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`),
+    ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `${program} user add ${quoted(name)}`),
+    ...owners.map((name, i) => `${program} user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`),
   ];
-  return open ? ['house close', ...additions] : additions;
+  return open ? [`${program} house close`, ...additions] : additions;
 }
 
 /** The commands for each offer, by its id. */
@@ -45,10 +45,10 @@ export async function restoreCommands(client: Client, list?: RestoreDisksJson): 
     const data = missingText({ ...missing, songs: 0 }) ? ' --with-data' : '';
     const commands = [
       ...(isPrivate ? await privacyCommands(client, from, house) : []),
-      `restore --from ${quoted(from)}${choice}${music}${data} --only-missing`,
-      missing.songs > 0 && folders.length === 0 && `folders add ${to}`,
+      `${program} restore --from ${quoted(from)}${choice}${music}${data} --only-missing`,
+      missing.songs > 0 && folders.length === 0 && `${program} folders add ${to}`,
     ];
-    return [id, commands.flatMap((command) => (command ? `${program} ${command}` : []))] as const;
+    return [id, commands.filter((command) => command !== false)] as const;
   });
   return Object.fromEntries(await Promise.all(entries));
 }

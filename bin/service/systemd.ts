@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { program } from '../program.ts';
+import { command } from '../../lib/system/command.ts';
 import { type Account, isRoot, standardData } from './account.ts';
 import { reasonIn } from './failure.ts';
 import type { Service } from './service.ts';
@@ -35,7 +35,7 @@ const isReachable = async (scope: Unit['scope']): Promise<boolean> =>
 const noSystemd = (): PeerError =>
   new PeerError(
     'UNSUPPORTED',
-    `this computer doesn't run systemd; set up your init system to run this at boot: ${program} start`,
+    `this computer doesn't run systemd; set up your init system to start it at boot with: ${command()} start`,
   );
 
 async function enable({ scope, name, file }: Unit, text: string): Promise<void> {

@@ -105,7 +105,7 @@ export async function peopleConsole(): Promise<Console> {
     if (told.has(line)) return;
     told.add(line);
     setTimeout(() => told.delete(line), REPEAT_AFTER_MS).unref();
-    print(`  ${colors.yellow('!')} ${printable(line)}`);
+    print(`  ${colors.yellow('!')} ${printable(withFullCommand(line))}`);
   };
   const duties = new DutyLines((lines) => {
     if (isLog) for (const line of lines.handOvers) print(`  ${line}`);
@@ -116,6 +116,7 @@ export async function peopleConsole(): Promise<Console> {
   const members = new MemberLines(({ sign, text }) => print(`  ${sign === '+' ? colors.green(sign) : colors.dim(sign)} ${text}`));
   let lastExposure: Exposure = { open: false };
   let met = false;
+  let self = { id: '', name: '' };
   let isReady: (peer: Peer) => void;
   const ready = new Promise<Peer>((resolve) => (isReady = resolve));
   let toldScanAt = Number.NEGATIVE_INFINITY;
@@ -201,7 +202,7 @@ export async function peopleConsole(): Promise<Console> {
         case 'held-songs':
           return warn(heldSongsText(facts.songs as number));
         case 'shortfall':
-          for (const line of shortfallLines(facts as unknown as ShortfallJson)) warn(line);
+          for (const line of shortfallLines(facts as unknown as ShortfallJson, { peer: self, members: [] })) warn(line);
           return;
         case 'disk-recovered':
           print('  The disk is writable again, so changes are being saved.');
@@ -243,6 +244,7 @@ export async function peopleConsole(): Promise<Console> {
       }
     },
     ready(peer) {
+      self = { id: peer.core.id, name: peer.core.name };
       const before = early ?? [];
       early = undefined;
       const addresses = addressesOf(peer);

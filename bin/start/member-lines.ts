@@ -1,6 +1,7 @@
 // The lines that `start` prints when other computers come online, go offline or move. A computer that joins a network
 // may leave and rejoin it within a second, to bring its user data along, so a short absence is not reported.
 import { shortId } from '../../lib/ids.ts';
+import { runOn } from '../../lib/system/command.ts';
 import { after } from './role-lines.ts';
 import { program } from '../program.ts';
 import { printable } from '../output/text.ts';
@@ -77,8 +78,10 @@ export class MemberLines {
   moved({ peer, name, open }: MovedFacts): void {
     this.#stay(peer);
     const where = open ? 'the open house' : 'another house';
-    const command = open ? 'open' : `join CODE (get the code from '${program} network show' on that computer)`;
-    const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, run: ${program} house ${command}`;
+    const follow = open
+      ? `run: ${program} house open`
+      : `run: ${program} house join CODE (for the code, ${runOn('that computer', 'house show')})`;
+    const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, ${follow}`;
     this.#say({ sign: '-', text });
   }
 

@@ -23,15 +23,18 @@ export const runOn = (computer: string, args: string): string => `run this on ${
 
 /** Any form of `command()` before its arguments. The peer may have been started in another way than this process. */
 const PROGRAM = String.raw`(?:docker exec -it \S+ |node )?[\w./\\-]*spotify-peer(?:\.cmd|\.js)? (?!--data )`;
-const LEAD_IN = String.raw`(?<=\b(?:run|with): |\x60|\n +)(?<!run this on [^:\n]*: )`;
+const LEAD_IN = String.raw`(?<=\b(?:run|with): |\x60|\n +)(?<!run this on [^:,\n]*: )`;
 
 /** Puts `program` into the advice for this computer. Advice that already names a data folder is left alone. */
 export const completeAdvice = (text: string, program: string): string =>
   text.replace(new RegExp(LEAD_IN + PROGRAM, 'g'), () => `${program} `);
 
-/** Turns the advice that another computer wrote for itself into advice for that computer. */
-export const redirectAdvice = (text: string, computer: string): string =>
-  text.replace(
-    new RegExp(String.raw`\b(run|with): (?=${PROGRAM})`, 'g'),
-    (_, word: string) => `${word} this on ${computer}: `,
+/** Turns advice for this computer into advice for the computer whose peer answered in its place.
+ *  @param program the start of the commands that the terminal has added to the text */
+export function redirectAdvice(text: string, computer: string, program: string): string {
+  const own = program.replaceAll(/[^\w\s]/g, '\\$&');
+  return text.replace(
+    new RegExp(String.raw`\b(run|with):(\s+)(?:${own} |(${PROGRAM}))`, 'g'),
+    (_, word: string, gap: string, theirs = `${command()} `) => `${word} this on ${computer}:${gap}${theirs}`,
   );
+}

@@ -5,7 +5,7 @@ import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
 import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
-import { command } from '../../lib/system/command.ts';
+import { command, runOn } from '../../lib/system/command.ts';
 
 /** The packet loss from which a connection counts as weak. */
 const WEAK_PERCENT = 20;
@@ -83,7 +83,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const told = (those: readonly ProbedMachine[], cause: string, evidence: string) => ({
     cause,
     evidence,
-    advice: `Run "${command()} doctor" on ${machineNames(those)} too: the usual cause is a firewall there.`,
+    advice: `The usual cause is a firewall there. To check, ${runOn(machineNames(those), 'doctor')}`,
   });
   const notHeardBy = (those: readonly ProbedMachine[]): string =>
     `This computer receives traffic from ${machineNames(those)}, but its own traffic does not get through.`;
@@ -200,12 +200,15 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   return {
     cause: 'The other computers are in a different house.',
     evidence: `Computers with a different house name or join code: ${moved.length > 0 ? machineNames(moved) : elsewhere.size}.`,
-    advice: `If they are yours, run the first command on a computer whose house is private, then run the second on the others with the join code it shows:${commandLine(`${command()} network show`)}${commandLine(`${command()} network join`)}`,
+    advice: [
+      `If they are yours, ${runOn('a computer whose house is private', 'house show')}`,
+      `With the join code that it shows, ${runOn('the others', 'house join CODE')}`,
+    ].join('\n'),
   };
 };
 
 export const nobodyAnswers: Rule = (evidence) => {
-  const { machines, neighbours, interfaces, calls } = evidence;
+  const { machines, interfaces, calls } = evidence;
   if (machines.some((machine) => !isSilent(machine))) return undefined;
 
   if (areAllDistant(machines)) {
@@ -216,13 +219,10 @@ export const nobodyAnswers: Rule = (evidence) => {
     };
   }
 
-  const present = machines.filter(({ addresses }) =>
-    addresses.some(({ host }) => neighbours?.addresses.includes(host)),
-  );
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   return {
     cause: 'No other computer is responding.',
-    evidence: `No replies to ${calls} requests on ${where}.${present.length > 0 ? ` The address of ${machineNames(present)} is visible on the network.` : ''}`,
+    evidence: `No replies to ${calls} requests on ${where}.`,
     advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
   };
 };

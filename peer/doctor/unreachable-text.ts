@@ -1,6 +1,6 @@
 // Explains why a member is unreachable and what to do about it, for `status` and `doctor`.
 import type { UnreachableJson } from '../../lib/api/status.ts';
-import { command } from '../../lib/system/command.ts';
+import { command, runOn } from '../../lib/system/command.ts';
 import { shortId } from '../../lib/ids.ts';
 
 export const unreachableName = ({ id, name }: UnreachableJson): string => name || shortId(id);
@@ -22,6 +22,6 @@ export function unreachableAdvice(member: UnreachableJson): string {
     case 'tunnel-blocked':
       return `${name} doesn't respond at its VPN address, ${member.tunnel}. Check that each computer is a peer in the other's WireGuard configuration, or that your Tailscale access rules allow the connection.`;
     default:
-      return `Check the firewall on both computers, and that neither is on a guest Wi-Fi. Running "${command()} doctor" on ${name} may show more.`;
+      return `Check the firewall on both computers, and that neither is on a guest Wi-Fi. To find out more, ${runOn(name, 'doctor')}`;
   }
 }

@@ -132,7 +132,7 @@ async function listDeleted(client: Client, words: readonly string[], { json }: R
   if (lacksCopies && (await client.status()).copiesDiskMissing) print(COPIES_DISK_MISSING);
 
   const isFolderMissing = (await client.api('GET /api/folders')).some(({ problem }) => problem !== null);
-  if (isFolderMissing) print(missingFolderHint((await client.status()).peer.id));
+  if (isFolderMissing) print(client.addressAdvice(missingFolderHint((await client.status()).peer.id)));
 }
 
 /** Restores songs from their copies, waits for the end and prints the result.

@@ -64,7 +64,7 @@ async function checkStaysPrivate(file: BackupFile, network: Network): Promise<vo
   throw new PeerError(
     'FORBIDDEN',
     'this backup is from a private house and this one is open, so nothing was restored; ' +
-      `first run \`${command()} house close\`${names && `, then \`${command()} user add\` for ${names}`}`,
+      `first run \`${command()} house close\`${names && `, then \`${command()} user add NAME\` for ${names}`}`,
     { reason: 'needsPrivateHouse' },
   );
 }

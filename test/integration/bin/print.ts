@@ -612,7 +612,7 @@ t.test('a machine that has gone to another network is said to be there, with the
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: false });
   pass();
-  t.match(said(), [/^- attic switched to another house; to follow it, run: .*spotify-peer\S* house join CODE \(.*network show/], 'in one line');
+  t.match(said(), [/^- attic switched to another house; to follow it, run: .*spotify-peer\S* house join CODE \(for the code, run this on that computer: .*house show\)$/], 'in one line');
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: true });
   t.match(said(), [/^- attic switched to the open house; to follow it, run: .*spotify-peer\S* house open$/]);
 });

@@ -1,7 +1,7 @@
 // Checks the commands in hints when the program is not on the PATH.
 import { execSync, spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { version } from '../../../bin/program.ts';
@@ -33,7 +33,7 @@ t.test("the computer's own user gets commands that work anywhere, and visitors g
   t.equal(versionFrom(command), version);
   const refused = [PROGRAM, 'user', 'add', 'Anna', '--owner', '--password-stdin', '--data', data];
   const { stderr } = spawnSync(process.execPath, refused, { env, input: 'a long password\n', encoding: 'utf8' });
-  t.match(stderr, `: ${command} house close`, "the terminal completes a hint in the peer's error");
+  t.match(stderr, `: ${command} --data ${data} house close`, "the terminal completes a hint in the peer's error");
   t.equal(await sessionCommand(), IN_FOLDER);
   t.match(await get('folders'), `\`${IN_FOLDER} login\``);
 });
@@ -42,4 +42,22 @@ t.test('only a browser on this computer gets a path inside the home folder', { s
   const { sessionCommand, versionFrom } = await start(t, join(realpathSync(PROGRAM), '../..'));
   t.equal(versionFrom(await sessionCommand()), version);
   t.equal(await sessionCommand({ 'x-forwarded-for': '192.168.1.20' }), IN_FOLDER);
+});
+
+t.test('only advice for this computer repeats --data, and only if that was given', { skip }, async (t) => {
+  const { data, env, get, sessionCommand } = await start(t);
+  const printed = (args: readonly string[], more = {}): string =>
+    spawnSync(process.execPath, [PROGRAM, ...args], { env: { ...env, ...more }, cwd: dirname(data), encoding: 'utf8' })
+      .stdout;
+  t.match(printed(['house', '--data', basename(data)]), ` --data ${realpathSync(data)} house close\n`);
+  t.match(printed(['house'], { SPOTIFY_PEER_DATA: data }), /spotify-peer\.js house close\n/);
+  t.notMatch(printed(['--data', data, 'help', 'house', 'close']), data);
+
+  const { command } = await (await Client.local(data)).api('GET /api/session');
+  for (const response of [command, await sessionCommand(), await get('folders'), await get('status')])
+    t.notMatch(response, '--data');
+
+  const closed = printed(['house', 'close', '--data', data]);
+  t.match(closed, /running on it:\n {2}\S+ house join [a-z-]+\n/);
+  t.match(closed, ` --data ${data} user add NAME --owner\n`);
 });

@@ -24,6 +24,22 @@ t.test('house is network', async (t) => {
   t.match(await jsonOf(laptop, 'house'), { open: true });
 });
 
+t.test('like, unlike and likes are star, unstar and stars', async (t) => {
+  const laptop = await withMusic(t, 'laptop', ALBUMS);
+  const outputs = [];
+  for (const [like, unlike] of [
+    ['like', 'unlike'],
+    ['star', 'unstar'],
+  ]) {
+    const liked = await jsonOf(laptop, `${like} song 3 --profile Anna`);
+    const list = await jsonOf(laptop, 'likes --profile Anna');
+    t.strictSame(await jsonOf(laptop, 'stars --profile Anna'), list);
+    t.match(JSON.stringify(list), /song 3/i);
+    outputs.push([liked, await jsonOf(laptop, `${unlike} song 3 --profile Anna`)].map(Object.keys));
+  }
+  t.strictSame(outputs[0], outputs[1]);
+});
+
 t.test('edit is correct', async (t) => {
   const laptop = await withMusic(t, 'laptop', ALBUMS);
   const year = async () => (await jsonOf(laptop, 'search song 3'))[0].year;

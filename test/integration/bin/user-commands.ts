@@ -121,3 +121,32 @@ t.test(
     ]);
   },
 );
+
+t.test(
+  'giving up on the questions of house close says that the house has no owner',
+  { skip: noTerminal },
+  async (t) => {
+    const CTRL_C = '\x03';
+    const CTRL_D = '\x04';
+    for (const keys of [[CTRL_C], [CTRL_D], ['Anna\r', CTRL_C]]) {
+      const where = await home(t);
+      const peer = await settledPeer(t, where);
+      const command = `'${process.execPath}' '${PROGRAM}' house close --data '${where.data}'`;
+      const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null']);
+      const questions = [/Your name.*: /, /New password for Anna: /].slice(0, keys.length);
+      let shown = '';
+      child.stdout.on('data', (part) => {
+        shown += part;
+        if (!questions[0]?.test(shown)) return;
+        questions.shift();
+        child.stdin.write(keys.shift() ?? '');
+      });
+
+      t.equal(await new Promise((done) => child.once('close', done)), 2);
+      t.match(shown, /^spotify-peer: the house is private now, but has no owner; .* --data \S+ user add NAME --owner/m);
+      t.notMatch(shown, 'no password was provided');
+      t.notOk(peer.core.open);
+      await peer.stop();
+    }
+  },
+);

@@ -69,9 +69,12 @@ t.test('a shortfall is named everywhere, favourites get the space, and the sugge
     await eventually(async () => (await each.peer.core.status()).copies?.shortfall?.songs, 5);
     for (const command of ['status', 'safe']) {
       const { stdout } = await each.run(command);
+      t.match(stdout, /5 songs can't be copied: 500 kB more space is needed\s+To make room for 500 kB, run/);
       t.match(
         stdout,
-        /5 songs can't be copied: 500 kB more space is needed\s+To make room for 500 kB, run this on laptop: .* storage --cache 980kB/,
+        each === laptop
+          ? /500 kB, run: \S+ --data \S+ storage --cache 980kB/
+          : /500 kB, run this on laptop: \S+ storage --cache 980kB/,
       );
       t.match(stdout, /3 (of 8 )?songs safe/);
       t.notMatch(stdout, /to copy/);

@@ -108,7 +108,7 @@ t.test(
         t.match(
           stdout,
           new RegExp(
-            `${MISSING} songs can't be copied: ${MISSING} MB more space is needed\\s+To make room for ${MISSING} MB, run this on h2.*--cache ${effort({ short: 54, long: 220 })}MB`,
+            `${MISSING} songs can't be copied: ${MISSING} MB more space is needed\\s+To make room for ${MISSING} MB, run${peer === peers[0] ? ' this on h2' : ':'}.*--cache ${effort({ short: 54, long: 220 })}MB`,
           ),
           argv.join(' '),
         );

@@ -6,7 +6,7 @@ import t from 'tap';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { type Host, Lab } from '../lab.ts';
 import { TEST_MS } from '../patience.ts';
-import { apiOf, dataOf, programMissing, startPeer, status } from '../peers.ts';
+import { apiOf, command, dataOf, programMissing, startPeer, status } from '../peers.ts';
 
 t.setTimeout(TEST_MS);
 t.test('a laptop on unfamiliar networks', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
@@ -49,5 +49,12 @@ t.test('a laptop on unfamiliar networks', { skip: skip || programMissing(), time
     await api.post('/api/network/trust', { interface: 'eth1' });
     await expectFixed(t, laptop, 'untrusted-network', 'trust-network');
     t.match((await laptop()).network.lans, [{ trusted: true }, { vpn: true, trusted: false }, { trusted: true }]);
+  });
+
+  await t.test('house show lists the trusted networks, with a VPN once that is trusted', async (t) => {
+    const shown = async () => (await command(peer, ['house', 'show'])).stdout;
+    t.match(await shown(), /^Trusted networks.*\n {2}192\.168\.2\.0\/24 on \w+\n {2}10\.9\.0\.0\/24 on eth1$/m);
+    await api.post('/api/network/trust', { interface: 'tun0' });
+    t.match(await shown(), /^ {2}10\.8\.0\.0\/24 on tun0 \(VPN\)$/m);
   });
 });

@@ -23,5 +23,8 @@ t.test('the estimate follows the speed, and leaves out scans and pauses', async 
 t.test("another computer's status shows the estimate", async (t) => {
   const report = parseReport({ ...NO_REPORT, state: 'copying', bytesLeft: 2e9, secondsLeft: 5_400 });
   const disk = { ...report, id: '', name: 'RED', withData: false, computer: { id: '', name: 'desk' } };
-  t.match(backupDiskLines({ backupDisks: [disk] }, disk.computer.id)[0], /to go, about 1 h 30 min left/);
+  t.match(
+    backupDiskLines({ backupDisks: [disk] }, { peer: disk.computer, members: [] })[0],
+    /to go, about 1 h 30 min left/,
+  );
 });

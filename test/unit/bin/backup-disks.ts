@@ -32,9 +32,9 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ state: 'complete', canUnplug: true }, /up to date\.\n.*; can be unplugged/],
     [{ state: 'complete', withData: true, userData: 'unknown' }, /has every song.*recent changes may be missing/s],
     [{ withData: true, userData: 'pending' }, /Playlists and likes: .* keep it connected/],
-    [{ state: 'paused' }, /run this on laptop: .* storage --full-copy/],
+    [{ state: 'paused' }, /run this on laptop: .* backup-disk add DIR/],
     [{ state: 'failing', error: 'read-only\u001b' }, /can't be updated: read-only ?\n/],
-    [{ state: 'unrecognised' }, /is a clone.*--full-copy --folder DIR/],
+    [{ state: 'unrecognised' }, /is a clone.*backup-disk add DIR/],
     [{ state: 'unplugged', seenAtMs: MARCH_3 }, /\(last seen 3 Mar 2026\)\. Connect it to back up 3 songs/],
     [{ state: 'overdue', seenAtMs: MARCH_3, onlyThere: 1 }, /no longer counts.*last copy of 1 song\./s],
     [{ state: 'unplugged', isComputerOffline: true }, /disk gets no new songs, because laptop is offline\.\n/],
@@ -42,25 +42,25 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ heldSongs: 5, heldLeftOut: 5 }, /keeps 5 songs that are no longer shared.\n.*folders add DIR\n.*on purpose/],
     [{ heldSongs: 6, heldLeftOut: 5 }, /5 songs that are no longer shared.*1 song that was changed or deleted/s],
     [{ state: 'complete', canUnplug: true, isSameDisk: true }, /^(?!.*can be unplugged).*own disk/s],
-    [{ heldSongs: 5 }, /keeps 5 songs.*changed or deleted.*restore --from.*on purpose: .* empty-trash/s],
+    [
+      { heldSongs: 5 },
+      /keeps 5 songs.*changed or deleted.*restore --from.*on purpose, run this on laptop: .* empty-trash/s,
+    ],
   ];
   for (const [disk, text] of cases)
     for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);
 });
 
-t.test(
-  'advice uses backup-disk on this computer, and the earlier spelling on another, which may be older',
-  async (t) => {
-    const here = { id: STATUS.peer.id, name: 'desk' };
-    const cases: readonly (readonly [Partial<DiskJson>, RegExp])[] = [
-      [{ state: 'paused', computer: here }, /To resume, run: .* backup-disk add DIR$/m],
-      [{ userData: 'nowhere', computer: here }, /To include them, run: .* backup-disk add DIR --with-data$/m],
-      [{ userData: 'nowhere' }, /To include them, run this on laptop: .* storage --with-data$/m],
-    ];
-    for (const [disk, text] of cases)
-      for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);
-  },
-);
+t.test("advice names the disk's computer, unless that is this one", async (t) => {
+  const here = { id: STATUS.peer.id, name: 'desk' };
+  const cases: readonly (readonly [Partial<DiskJson>, RegExp])[] = [
+    [{ state: 'paused', computer: here }, /To resume, run: .* backup-disk add DIR$/m],
+    [{ userData: 'nowhere', computer: here }, /To include them, run: .* backup-disk add DIR --with-data$/m],
+    [{ userData: 'nowhere' }, /To include them, run this on laptop: .* backup-disk add DIR --with-data$/m],
+  ];
+  for (const [disk, text] of cases)
+    for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);
+});
 
 t.test('two homes with one computer each are offered a disk and an off-site backup', async (t) => {
   const elsewhere = [{ id: 'c'.repeat(32), name: 'cottage', link: 'tunnel' } as const];

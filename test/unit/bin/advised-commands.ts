@@ -1,0 +1,113 @@
+// Parses every command that the program advises with the real tree of commands, whose actions are replaced.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Command, CommanderError } from 'commander';
+import t from 'tap';
+import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
+import { EARLIER_SPELLINGS } from '../../../bin/output/advice.ts';
+import { advisedCommands, UNKNOWN } from '../../fixtures/advised-commands.ts';
+
+const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
+const FOLDERS = ['bin', 'peer', 'storage', 'discovery', 'lib', 'web'];
+
+/** Every use of the program's name that is no fixed command, by its file. Anything else must be parsed. */
+const NO_ADVICE: Readonly<Record<string, readonly string[]>> = {};
+
+const sources = FOLDERS.flatMap((folder) =>
+  readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.tsx?$/.test(path))
+    .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
+)
+  .map((path) => ({ path, source: readFileSync(join(ROOT, path), 'utf8') }))
+  .filter(({ source }) => /spotify-peer |\/(?:program|command|advice)\.ts'/.test(source));
+
+/** The command that the words reach. @throws CommanderError if they are wrong */
+function parse(words: readonly string[]): Command | undefined {
+  const root = createCommandLine();
+  let reached: Command | undefined;
+  for (const command of allCommands(root)) {
+    command.configureOutput({ writeOut: () => undefined, writeErr: () => undefined, outputError: () => undefined });
+    if (Reflect.get(command, '_actionHandler')) command.action(() => void (reached = command));
+  }
+  root.parse(words, { from: 'user' });
+  return reached;
+}
+
+/** The words that help doesn't list: aliases, hidden commands and options, and an option's second name. */
+function unlistedWords(reached: Command, words: readonly string[]): string[] {
+  const path: Command[] = [];
+  for (let command: Command | null = reached; command; command = command.parent) path.unshift(command);
+  const help = reached.createHelp();
+  const listed = path.flatMap((command) => help.visibleOptions(command)).map((option) => help.optionTerm(option));
+  const commandWords = words.slice(words[0] === '--data' ? 2 : 0);
+  return [
+    ...path.slice(1).flatMap((command, i) => {
+      const isHidden = !help.visibleCommands(path[i]!).includes(command);
+      return isHidden || command.aliases().includes(commandWords[i] ?? '') ? [commandWords[i] ?? ''] : [];
+    }),
+    ...words.filter((word) => word.startsWith('--') && !listed.some((term) => term.split(/,? /).includes(word))),
+  ];
+}
+
+/** What is wrong with a command's arguments, if anything. */
+function faultOf(args: string, { isForOlder = false } = {}): string | undefined {
+  const words = args.match(/(?:'[^']*'|\S)+/g) ?? [];
+  try {
+    const reached = parse(words);
+    if (!reached) return 'names no command';
+    const unlisted = isForOlder ? [] : unlistedWords(reached, words);
+    return unlisted.length > 0 ? `help doesn't list ${unlisted.join(' ')}` : undefined;
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    return error.code === 'commander.helpDisplayed' ? undefined : error.message;
+  }
+}
+
+t.test('every advised command parses, and uses the words that help lists', async (t) => {
+  const found = sources.map(({ path, source }) => ({ path, ...advisedCommands(path, source) }));
+  const faults = found.flatMap(({ path, commands, unchecked }) => {
+    const allowed = NO_ADVICE[path] ?? [];
+    t.strictSame(
+      allowed.filter((use) => ![...commands, ...unchecked].includes(use)),
+      [],
+      `${path} still has its exceptions`,
+    );
+    return [
+      ...unchecked.map((use) => [use, 'is outside a text']),
+      ...commands.map((args) => [args, faultOf(args)]),
+    ].flatMap(([use = '', fault]) => (fault && !allowed.includes(use) ? [`${path}: ${use}: ${fault}`] : []));
+  });
+  t.strictSame(faults, []);
+
+  const countIn = (folder: string): number =>
+    found.filter(({ path }) => path.startsWith(folder)).flatMap(({ commands }) => commands).length;
+  for (const [folder, least] of Object.entries({ bin: 140, peer: 25, storage: 4, web: 6 }))
+    t.ok(countIn(folder) >= least, `${countIn(folder)} commands were found in ${folder}`);
+});
+
+t.test('the spellings for older computers parse too', async (t) => {
+  for (const [current, earlier] of EARLIER_SPELLINGS) {
+    t.equal(faultOf(current), undefined, current);
+    t.equal(faultOf(earlier, { isForOlder: true }), undefined, earlier);
+  }
+});
+
+t.test('wrong commands are noticed', async (t) => {
+  const wrong = ['', UNKNOWN, 'hose close', 'house shut', 'house close --now', 'user add', 'service run'];
+  const unlisted = ['network show', 'leave', 'stars', 'restore --machine NAME', 'storage --forget-disk NAME'];
+  for (const args of [...wrong, ...unlisted]) t.ok(faultOf(args), args);
+});
+
+t.test('commands are found however their text is put together', async (t) => {
+  const source = `
+    import { program as name } from '../program.ts';
+    import { command, runOn } from '../lib/system/command.ts';
+    const word = isOpen ? 'close' : 'open';
+    print(\`run: \${name} house \${word}; then wait\`, \`with: \${command()} pin \${song}\`, runOn('it', 'doctor'));
+    print('To stop, run: spotify-peer stop', [name, 'status'].join(' '));`;
+  t.strictSame(advisedCommands('example.ts', source), {
+    commands: ['house close', 'house open', `pin ${UNKNOWN}`, 'doctor', 'stop'],
+    unchecked: ["[name, 'status']"],
+  });
+});

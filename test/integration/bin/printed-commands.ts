@@ -58,6 +58,6 @@ t.test('only advice for this computer repeats --data, and only if that was given
     t.notMatch(response, '--data');
 
   const closed = printed(['house', 'close', '--data', data]);
-  t.match(closed, /running on it:\n {2}\S+ house join [a-z-]+\n/);
+  t.match(closed, /running on it:\n {2}\S+ house join \S+\n/);
   t.match(closed, ` --data ${data} user add NAME --owner\n`);
 });

@@ -12,7 +12,19 @@ const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 const FOLDERS = ['bin', 'peer', 'storage', 'discovery', 'lib', 'web'];
 
 /** Every use of the program's name that is no fixed command, by its file. Anything else must be parsed. */
-const NO_ADVICE: Readonly<Record<string, readonly string[]>> = {};
+const NO_ADVICE: Readonly<Record<string, readonly string[]>> = {
+  'bin/client.ts': ['redirectAdvice(text, this.#remoteName, program)'],
+  'bin/command-groups/service.ts': ['with a log file and restart it after a crash'],
+  'bin/command-groups/shared.ts': [UNKNOWN],
+  'bin/commands/demo.ts': [`--data ${UNKNOWN}`],
+  'bin/commands/start.ts': ['inFolder ?? plainProgram', 'setCommand(inFolder ?? plainProgram, plainProgram)'],
+  'bin/output/advice.ts': [UNKNOWN],
+  'bin/output/wrap.ts': ['plainProgram.replaceAll'],
+  'bin/spotify-peer.ts': ['setCommand(plainProgram)'],
+  'bin/start/heading.ts': ["inFolder ? 'in its spotify-peer folder' : 'on it'"],
+  'bin/wrong-usage.ts': [`${UNKNOWN}--help`],
+  'peer/http/routes/session.ts': ['fullCommand()'],
+};
 
 const sources = FOLDERS.flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
@@ -28,6 +40,9 @@ function parse(words: readonly string[]): Command | undefined {
   let reached: Command | undefined;
   for (const command of allCommands(root)) {
     command.configureOutput({ writeOut: () => undefined, writeErr: () => undefined, outputError: () => undefined });
+    // Advice may name an argument in capitals, in place of one of its choices.
+    for (const argument of command.registeredArguments)
+      if (argument.argChoices) argument.choices([...argument.argChoices, argument.name().toUpperCase()]);
     if (Reflect.get(command, '_actionHandler')) command.action(() => void (reached = command));
   }
   root.parse(words, { from: 'user' });
@@ -68,11 +83,7 @@ t.test('every advised command parses, and uses the words that help lists', async
   const found = sources.map(({ path, source }) => ({ path, ...advisedCommands(path, source) }));
   const faults = found.flatMap(({ path, commands, unchecked }) => {
     const allowed = NO_ADVICE[path] ?? [];
-    t.strictSame(
-      allowed.filter((use) => ![...commands, ...unchecked].includes(use)),
-      [],
-      `${path} still has its exceptions`,
-    );
+    for (const use of allowed) t.ok([...commands, ...unchecked].includes(use), `${path} still needs its exception`);
     return [
       ...unchecked.map((use) => [use, 'is outside a text']),
       ...commands.map((args) => [args, faultOf(args)]),

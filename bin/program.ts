@@ -30,9 +30,11 @@ export const {
 /** The start of a command for this computer, with `--data` if that was given. It changes when a command begins, so
  *  don't keep it in a module's constant. For another computer, use `runOn` of lib/system/command.ts. */
 export let program: string = plainProgram;
+export let advisedDataFolder: string | undefined;
 
 /** @param folder the absolute path of the folder that `--data` named, if it was given */
 export function setAdvisedDataFolder(folder: string | undefined): void {
+  advisedDataFolder = folder;
   program = folder === undefined ? plainProgram : `${plainProgram} ${dataOption(folder, process.platform)}`;
 }
 

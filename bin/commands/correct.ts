@@ -60,7 +60,7 @@ function editCommand(words: readonly string[], options: CorrectOptions): string 
     return value === undefined ? [] : [`--${name}`, [value].flat().join(' ')];
   });
   const flags = (['undo', 'json'] as const).filter((name) => options[name]).map((name) => `--${name}`);
-  return printable([program, 'edit', ...[...words, ...values, ...flags].map((word) => quoted(word))].join(' '));
+  return printable(`${program} edit ${[...words, ...values, ...flags].map((word) => quoted(word)).join(' ')}`);
 }
 
 const suitsAlbum = ({ songs }: AlbumJson, { title, track }: CorrectOptions): boolean =>

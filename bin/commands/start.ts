@@ -24,6 +24,9 @@ import { onExposure } from '../start/exposure.ts';
 import { musicFolder } from '../start/music-folder.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
+// This command's own bundle has a second copy of program.ts, which bundled-start.ts has to set.
+export { setAdvisedDataFolder } from '../program.ts';
+
 /** How long a polite end may take before the process ends anyway. */
 const STOP_MS = 6_000;
 /** How often a stopping peer gives up on stalled disks, so that it gets to close its database and ports. */

@@ -176,7 +176,8 @@ function printDeleted(songs: readonly DeletedSongJson[], words: readonly string[
   if (deleted.length === 0) return;
 
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
-  const command = printable([program, 'restore --deleted', ...words.map((word) => quoted(word)), where].join(' '));
+  const search = words.length > 0 ? ` ${words.map((word) => quoted(word)).join(' ')}` : '';
+  const command = printable(`${program} restore --deleted${search} ${where}`);
   const canRestore = deleted.some(({ copy }) => copy !== 'none');
   print(
     canRestore

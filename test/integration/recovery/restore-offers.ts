@@ -32,7 +32,9 @@ async function disksOf(one: Computer): Promise<RestoreDiskJson[]> {
 
 async function followStatus(one: Computer): Promise<void> {
   const { stdout } = await one.run('status');
-  for (const [command] of stdout.matchAll(/(?<=^ +(?:node )?\S+ )(?:restore|house close|user add|folders add).*/gm)) {
+  for (const [command] of stdout.matchAll(
+    /(?<=^ +(?:node )?\S+ --data \S+ )(?:restore|house close|user add|folders add).*/gm,
+  )) {
     const words = command.match(/'[^']*'|"[^"]*"|\S+/g) ?? [];
     const args = [...words.map((word) => word.replaceAll(/['"]/g, '')), '--data', one.data];
     if (words[0] === 'user') args.push('--password-stdin');

@@ -97,6 +97,13 @@ t.test('every advised command parses, and uses the words that help lists', async
     t.ok(countIn(folder) >= least, `${countIn(folder)} commands were found in ${folder}`);
 });
 
+t.test("no advice for another computer, and no module's constant, is made from `program`", async (t) => {
+  const pathsWith = (pattern: RegExp): string[] =>
+    sources.filter(({ source }) => pattern.test(source)).map(({ path }) => path);
+  t.strictSame(pathsWith(/\b[Rr]un (?:this )?on [^:\n]*: \$\{program\}/), [], 'use runOn');
+  t.strictSame(pathsWith(/^(?:export )?const \w+ =\s+(?:['"].*\+\s+)*`.*\$\{program\}/m), [], 'use a function');
+});
+
 t.test('the spellings for older computers parse too', async (t) => {
   for (const [current, earlier] of EARLIER_SPELLINGS) {
     t.equal(faultOf(current), undefined, current);

@@ -46,7 +46,11 @@ t.test("the manual's screen of doctor is what it prints for blocked multicast", 
 
 t.test("the README's table of computers is part of the manual's screen of monitor", async (t) => {
   const readme = readFileSync(join(import.meta.dirname, '../../../../README.md'), 'utf8');
-  const table = readme.match(/^COMPUTER[^…]+/m)?.[0].trimEnd().split('\n') ?? [];
+  const table =
+    readme
+      .match(/^COMPUTER[^…]+/m)?.[0]
+      .trimEnd()
+      .split('\n') ?? [];
 
   t.equal(table.length, 4);
   for (const line of table) t.ok(monitorSample.replace('1 ms', '0 ms').includes(line), line);

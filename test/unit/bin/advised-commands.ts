@@ -23,7 +23,8 @@ const NO_ADVICE: Readonly<Record<string, readonly string[]>> = {
   'bin/spotify-peer.ts': ['setCommand(plainProgram)'],
   'bin/start/heading.ts': ["inFolder ? 'in its spotify-peer folder' : 'on it'"],
   'bin/wrong-usage.ts': [`${UNKNOWN}--help`],
-  'peer/http/routes/session.ts': ['fullCommand()'],
+  'lib/api/session.ts': ['in a terminal on this computer'],
+  'peer/http/routes/session.ts': ['command()', 'fullCommand()'],
 };
 
 const sources = FOLDERS.flatMap((folder) =>

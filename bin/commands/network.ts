@@ -30,7 +30,8 @@ export interface NetworkOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-export const show = (options: NetworkOptions): Promise<void> => print(options, async (_client, network) => network, trustedLines);
+export const show = (options: NetworkOptions): Promise<void> =>
+  print(options, async (_client, network) => network, trustedLines);
 
 function trustedLines(network: NetworkJson): string {
   const lines = trustedNetworksLines(network);
@@ -185,12 +186,14 @@ const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
 const machinesHere = async (client: Client, except: readonly string[] = []): Promise<MemberJson[]> =>
   (await client.status()).members.filter(({ id, state, apart }) => state === 'alive' && apart == null && !except.includes(id));
 
-const namesOf = (members: readonly MemberJson[]): string => members.map(({ name, id }) => printable(name || shortId(id))).join(', ');
+const namesOf = (members: readonly MemberJson[]): string =>
+  members.map(({ name, id }) => printable(name || shortId(id))).join(', ');
 
 function olderJoinLine(others: readonly MemberJson[], { code }: NetworkJson): string {
   const older = others.filter(needsEarlierSpellings);
   if (older.length === 0 || code === null) return '';
-  return `An older release spells the command differently, so ${runOn(namesOf(older), spelledFor(older, `house join ${code}`))}\n`;
+  const advice = runOn(namesOf(older), spelledFor(older, `house join ${code}`));
+  return `An older release spells the command differently, so ${advice}\n`;
 }
 
 /** @returns those who are there, as soon as anybody is and has told which network this is, or nobody after a while */

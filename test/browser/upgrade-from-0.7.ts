@@ -8,12 +8,11 @@ import t, { type Test } from 'tap';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import { deletedOn, fill, inodesOn, musicOn, onDisk, song } from '../fixtures/backups/backup-disks.ts';
 import { Browser } from '../fixtures/clients/browser.ts';
-import { PASSWORD } from '../fixtures/private-house.ts';
-import { PROGRAM } from '../fixtures/command.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgramWithWebApp, SEVENTH, startProgram } from '../fixtures/released.ts';
-import { GROUP, type Home, home, networkNamed } from '../fixtures/whole-peer.ts';
+import { releasedMissing, releasedProgramWithWebApp, SEVENTH } from '../fixtures/released.ts';
+import { home } from '../fixtures/whole-peer.ts';
+import { addAccounts, logInBoth, type Logins, type Running, start, upgrade } from '../fixtures/houses/upgraded.ts';
 import { until } from '../lab/until.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { logInWithForm } from './app-parts/login.ts';
@@ -50,37 +49,9 @@ const AFTER = {
 };
 type Contents = typeof BEFORE;
 type Person = 'Anna' | 'Theo';
-type Logins = Readonly<Record<Person, Browser>>;
 
 // The release computes password hashes at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
-
-async function start(t: Test, program: string, { music, data }: Home, ...options: string[]) {
-  const network = ['--network', networkNamed('upgrade'), '--group', `${GROUP.host}:${GROUP.port}`];
-  const started = await startProgram(t, program, [music, '--data', data, ...network, ...options]);
-  return { ...started, music, data, api: new Listener(started.http, { music, data }) };
-}
-type Running = Awaited<ReturnType<typeof start>>;
-
-/** Starts today's program with the same folders, at the same address. */
-async function upgrade(t: Test, old: Running): Promise<Running> {
-  await old.stop();
-  return start(t, PROGRAM, old, '--http', new URL(old.http).host);
-}
-
-async function addAccounts(api: Listener, http: string): Promise<void> {
-  await api.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-  const owner = new Browser(http);
-  await owner.logIn('Anna', PASSWORD);
-  await owner.ask('/api/users/add', { name: 'Theo', rank: 'member', password: PASSWORD });
-}
-
-async function logInBoth(t: Test, http: string): Promise<Logins> {
-  const logins = { Anna: new Browser(http), Theo: new Browser(http) };
-  for (const [name, browser] of Object.entries(logins))
-    t.equal(await browser.logIn(name, PASSWORD), 200, `${name}'s password works`);
-  return logins;
-}
 
 /** Lists the songs, playlists, likes and plays that a person's browser shows. */
 async function seenBy(name: Person, browser: Browser) {

@@ -10,12 +10,11 @@ import { deletedOn, type Files, fill, inodesOn, musicOn } from '../fixtures/back
 import { Browser } from '../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
 import { MusicApp } from '../fixtures/clients/music-app.ts';
-import { PROGRAM } from '../fixtures/command.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
-import { PASSWORD } from '../fixtures/private-house.ts';
-import { EIGHTH, releasedMissing, releasedProgramWithWebApp, startProgram } from '../fixtures/released.ts';
+import { EIGHTH, releasedMissing, releasedProgramWithWebApp } from '../fixtures/released.ts';
 import { settled } from '../fixtures/settled.ts';
-import { GROUP, type Home, home, networkNamed, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../fixtures/whole-peer.ts';
+import { addAccounts, logInBoth, type Logins, start, upgrade } from '../fixtures/houses/upgraded.ts';
 import { until } from '../lab/until.ts';
 import { playAlbum } from './app-parts/book-listener.ts';
 import { type MadeAlbum, SALT, WINDOW } from './app-parts/house.ts';
@@ -58,7 +57,6 @@ const AFTER = {
 };
 type UserData = typeof BEFORE;
 type Person = keyof UserData;
-type Logins = Readonly<Record<Person, Browser>>;
 
 /** Where Anna has stopped in a book. The part is named by its sound, because the titles of Tide are all the same. */
 interface Place {
@@ -82,33 +80,6 @@ async function filesOf(tones: ToneHouse, album: MadeAlbum, titleOf?: (part: stri
     files[`${name}/${name}_00${index + 1}.mp3`] = tags ? Buffer.concat([tags, file.subarray(tagBytes)]) : file;
   }
   return files;
-}
-
-async function start(t: Test, program: string, { music, data }: Home, ...options: string[]) {
-  const network = ['--network', networkNamed('upgrade'), '--group', `${GROUP.host}:${GROUP.port}`];
-  const started = await startProgram(t, program, [music, '--data', data, ...network, ...options]);
-  return { ...started, music, data, api: new Listener(started.http, { music, data }) };
-}
-type Running = Awaited<ReturnType<typeof start>>;
-
-/** Starts today's program with the same folders, at the same address. */
-async function upgrade(t: Test, old: Running): Promise<Running> {
-  await old.stop();
-  return start(t, PROGRAM, old, '--http', new URL(old.http).host);
-}
-
-async function addAccounts(api: Listener, http: string): Promise<void> {
-  await api.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-  const owner = new Browser(http);
-  await owner.logIn('Anna', PASSWORD);
-  await owner.ask('/api/users/add', { name: 'Theo', rank: 'member', password: PASSWORD });
-}
-
-async function logInBoth(t: Test, http: string): Promise<Logins> {
-  const logins = { Anna: new Browser(http), Theo: new Browser(http) };
-  for (const [name, browser] of Object.entries(logins))
-    t.equal(await browser.logIn(name, PASSWORD), 200, `${name}'s password works`);
-  return logins;
 }
 
 async function seenBy(name: Person, browser: Browser): Promise<UserData[Person]> {

@@ -110,7 +110,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/core/this-computer/local-music.js',
-        find: 'this.foldersInBackups.stillHas(file.path, cause)',
+        find: 'this.foldersInBackups.stillHas(path, cause)',
         replace: 'false',
       },
     ],

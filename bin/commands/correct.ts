@@ -73,7 +73,7 @@ function albumAdvice({ id, name, artist, songs }: AlbumJson, options: CorrectOpt
 
 /** An error's message is one line, so the commands are printed after it. */
 function refuseAlbums(words: readonly string[], albums: readonly AlbumJson[], options: CorrectOptions): void {
-  const reason = printable(`'${words.join(' ')}' matches an album rather than a song, so nothing was changed`);
+  const reason = printable(`'${words.join(' ')}' is not a song's title, so nothing was changed`);
   const advice = albums.every((album) => suitsAlbum(album, options))
     ? albums.map((album) => albumAdvice(album, options))
     : ["--title and --track need a song's title or ID. To rename an album, use --album."];

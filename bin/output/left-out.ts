@@ -1,7 +1,7 @@
 // Texts about folders that are left out of a music folder, and songs that are no longer shared.
 import type { FolderJson } from '../../lib/api/computer.ts';
 import { runOn } from '../../lib/system/command.ts';
-import { program } from '../program.ts';
+import { advisedDataFolder, program } from '../program.ts';
 import { plural, printable } from './text.ts';
 
 export const shareLeftOutAdvice = (): string => `To share a folder that is left out, run: ${program} folders add DIR`;
@@ -18,10 +18,15 @@ export const applyIgnoreAdvice = (): string =>
 export const heldSongsText = (songs: number): string =>
   `still sharing ${plural(songs, 'song')} that an ignore file leaves out; to review and confirm, run: ${program} status --files`;
 
-export const shareAgainAdvice = (): string => `To share a folder again, ${runOn('its computer', 'folders add DIR')}`;
+/** The trash doesn't say whose folder it was. After `--data`, a plain command could reach another peer on this
+ *  computer, so the advice is then for this one. */
+export const shareAgainAdvice = (): string =>
+  advisedDataFolder === undefined
+    ? `To share a folder again, ${runOn('its computer', 'folders add DIR')}`
+    : `To share one of this computer's folders again, run: ${program} folders add DIR`;
 
 export const leftOutSongsLines = (songs: number): string[] => [
   `${plural(songs, 'song')} no longer shared, but not deleted`,
   shareAgainAdvice(),
-  `To see what a music folder leaves out, ${runOn('its computer', 'status --files')}`,
+  `To see what this computer's folders leave out, run: ${program} status --files`,
 ];

@@ -4,6 +4,7 @@ import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/pla
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { fold } from '../../lib/music/fold.ts';
 import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
@@ -85,6 +86,12 @@ function choosePlaylist({ profile, all, shared }: Playlists, asked: string, acce
   const ofOthers = shared.filter((one) => isNamed(one, asked));
   const [only] = ofOthers;
   if (only && ofOthers.length === 1 && allows(only, access)) return only;
+
+  // Phones type curly apostrophes, and terminals straight ones. A command that changes the playlist never guesses.
+  const own = all.filter(({ owner }) => comparable(owner) === comparable(profile));
+  const [similar, ambiguous] = [...own, ...shared].filter(({ name }) => isSpeltAlike(name, asked));
+  if (access === 'read' && similar && !ambiguous) return similar;
+
   const hint = only
     ? ofOthers.map(({ owner }) => `to use ${owner}'s, add --profile '${owner}'`).join('; ')
     : `see: ${program} playlist list (names with spaces need quotes)`;
@@ -98,6 +105,10 @@ function fittingPlaylists(all: readonly PlaylistJson[], asked: string, profile: 
 }
 
 const isNamed = ({ name }: PlaylistJson, asked: string): boolean => comparable(name) === comparable(folded(asked));
+
+const lettersOf = (name: string): string => fold(name).replaceAll(/[^\p{L}\p{N}]/gu, '');
+const isSpeltAlike = (name: string, asked: string): boolean =>
+  lettersOf(asked) !== '' && lettersOf(name) === lettersOf(asked);
 
 /** Reads a playlist with all of its items, page by page. */
 export async function readPlaylist(client: Client, id: string): Promise<PlaylistPageJson> {

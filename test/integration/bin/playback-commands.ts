@@ -55,6 +55,17 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
     t.match(await attempt('play', ...other, '--playlist', 'trip'), { code: 2, stderr: /--playlist can't be combined/ });
 });
 
+t.test('a playlist plays whichever apostrophe is typed, but is only deleted by its exact name', async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt } = house;
+  await run('playlist', 'create', 'Mum’s Sunday', '--profile', 'Anna');
+  await run('playlist', 'add', 'Mum’s Sunday', 'alpha', '--profile', 'Anna');
+
+  await run('play', '--playlist', "Mum's", 'Sunday', ...ON);
+  t.match((await queueOf(house)).source, { name: 'Mum’s Sunday' });
+  t.match(await attempt('playlist', 'delete', "Mum's Sunday", '--profile', 'Anna'), { code: 4 });
+});
+
 t.test("events has headings in a pipe too, and calls a computer's speaker by the computer's name", async (t) => {
   const { peer, run } = await commandHouse(t);
   const speaker = speakerIdOf(peer.core.id);

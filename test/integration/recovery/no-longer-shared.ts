@@ -45,6 +45,7 @@ t.test('every computer tells the songs of a dropped folder from deleted ones, un
     await eventually(async () => (await one.api.get('storage')).backupDisks[0].heldSongs, 7);
     const { stdout } = await one.run('status');
     t.match(stdout, /1 deleted song\n +6 songs no longer shared.*\n.*folders add DIR/);
+    t.match(stdout, /--data \S+ folders add DIR/, 'the advice leads to this peer');
     t.notMatch(stdout, /disappeared|Recycle Bin/);
     t.match((await one.run('backup-disk')).stdout, /keeps 6 songs that are no longer shared/);
   }

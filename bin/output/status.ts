@@ -24,6 +24,10 @@ const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   unicast: 'using known addresses only (multicast and mDNS are not getting through)',
 };
 
+/** Multicast is only known to work once another computer has been found. */
+const modeText = ({ network, members }: StatusJson): string =>
+  network.mode === 'multicast' && members.length === 0 ? 'no other computers found' : MODES[network.mode];
+
 /** How far what is here is everywhere: what a person wants to know before switching a machine off. */
 function replicationText({ members, replication }: StatusJson): string {
   const here = members.filter(({ state, apart }) => state === 'alive' && apart == null);
@@ -218,7 +222,7 @@ export function statusText(
     // After an upgrade, this command may be newer than the running peer.
     shown('version', printable(peer.version ?? '0.3 or older')),
     ...titled('', ...problems('computer')),
-    shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
+    shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : modeText(status)}`),
     ...titled('', ...problems('house')),
     ...titled('remote', ...remoteLines(status, printed)),
     ...titled("can't reach", ...paragraphs('unreachable')),

@@ -22,12 +22,13 @@ const isSilent = (machine: ProbedMachine): boolean => !machine.answers && !machi
 const areAllDistant = (machines: readonly ProbedMachine[]): boolean =>
   machines.length > 0 && machines.every(({ isDistant }) => isDistant);
 
-const joinLine = ({ address }: ProbedMachine): string =>
-  commandLine(`${command()} start --join ${address?.host ?? 'ADDRESS'}`);
+/** Ends a sentence. Only one peer can use a data folder, so the running one has to stop first. */
+const restartWith = (machine?: ProbedMachine): string =>
+  `stop spotify-peer and run:${commandLine(`${command()} start --join ${machine?.address?.host ?? 'ADDRESS'}`)}`;
 
 /** Extra advice for a container or WSL, whose own network may be cut off from the LAN. */
 const INSIDE = {
-  docker: ' spotify-peer is running in a container, which needs host networking (`docker run --network host`).',
+  docker: ' A container, like this one, also needs host networking (`docker run --network host`).',
   wsl: ' spotify-peer is running in WSL, which has its own network: set networkingMode=mirrored in .wslconfig, or run it on Windows.',
 } as const;
 const insideAdvice = ({ inside }: Evidence): string => (inside ? INSIDE[inside] : '');
@@ -43,7 +44,7 @@ export const movedMachine: Rule = ({ machines }) => {
   return {
     cause: `${moved.label} has a new address, and multicast is not announcing it to this computer.`,
     evidence: `It was at ${before} and now responds at ${moved.answersAt?.host}.`,
-    advice: `To prevent this, give it a fixed address in the router's settings. Until then, use the new address:${joinLine(moved)}`,
+    advice: `To prevent this, give it a fixed address in the router's settings. Until then, ${restartWith(moved)}`,
   };
 };
 
@@ -118,7 +119,7 @@ export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
       ? 'This network blocks multicast, which computers use to find each other.'
       : `Multicast, which computers use to find each other, is blocked between this computer and ${machineNames(cut)}.`,
     evidence: `${machineNames(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
-    advice: `Allow multicast in the router or access point settings. Until then, computers find each other by address about 15 seconds after starting, or immediately with:${joinLine(first)}`,
+    advice: `Allow multicast in the router or access point settings. Until then, only computers with neighbouring addresses find each other. If these two don't, ${restartWith(first)}`,
   };
 };
 
@@ -223,6 +224,9 @@ export const nobodyAnswers: Rule = (evidence) => {
   return {
     cause: 'No other computer is responding.',
     evidence: `No replies to ${calls} requests on ${where}.`,
-    advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
+    advice: [
+      `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
+      `Otherwise the network may block multicast. To check, get the other computer's address from the first line of its doctor, then ${restartWith()}`,
+    ].join('\n'),
   };
 };

@@ -8,10 +8,10 @@ import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { examine, idsOf, type Said } from '../doctor.ts';
-import { Lab } from '../lab.ts';
+import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { type Peer, programMissing, startPeer, status } from '../peers.ts';
+import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 /** Longer than the switch of the lab remembers a group. */
@@ -20,7 +20,7 @@ const FORGOTTEN_MS = 15_000;
 const chromium = await findChromium();
 
 t.setTimeout(TEST_MS);
-// Both tests mostly wait, so they run side by side.
+// The tests mostly wait, so they run side by side.
 t.jobs = TESTS_AT_ONCE;
 t.test(
   'two machines meet where no multicast passes, and say what is wrong',
@@ -54,6 +54,33 @@ t.test(
     );
     await expectFixed(t, current, 'network-trouble', 'check-network');
     await page?.getByText('h1 has a network problem').waitFor({ state: 'detached' });
+  },
+);
+
+t.test(
+  "doctor's advice connects computers that are too far apart to find each other without multicast",
+  { skip: skip || programMissing(), timeout: TEST_MS },
+  async (t) => {
+    const lab = await Lab.create({ name: 'doctor-far', hosts: 2 });
+    t.teardown(() => lab.close());
+    const [kitchen, laptop] = lab.hosts as [Host, Host];
+    await lab.address(kitchen, '10.99.3.20/16');
+    await lab.address(laptop, '10.99.200.31/16');
+    await lab.block('multicast', 'all');
+    const other = await startPeer(kitchen, { folders: [] });
+    const alone = await startPeer(laptop, { folders: [] });
+    t.match((await command(alone, ['status'])).stdout, 'open, no other computers found');
+
+    const [finding] = (await examine(alone)).findings;
+    t.match(finding, { id: 'nobody-answers', advice: /may block multicast/ });
+    const [firstLine = ''] = (await command(other, ['doctor'])).stdout.split('\n');
+    const address = /\((.+)\)/.exec(firstLine)?.[1] ?? '';
+    const args = finding?.advice.split(' start ').at(-1)?.replace('ADDRESS', address).split(' ') ?? [];
+
+    await alone.process.kill('SIGTERM');
+    const joined = await startPeer(laptop, { folders: [], args });
+    await meet([other, joined], PATIENCE_MS);
+    t.strictSame(idsOf(await examine(joined)), ['multicast-blocked']);
   },
 );
 

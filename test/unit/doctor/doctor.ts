@@ -459,6 +459,11 @@ t.test('a machine on its own has no fault, and looks again in another network', 
   t.same(told, [undefined, undefined]);
 });
 
+t.test('a computer that finds nobody is told how to get past blocked multicast', async (t) => {
+  const advice = nobodyAnswers({ ...healthy, machines: [] })?.advice;
+  t.match(advice, /may block multicast.*stop spotify-peer and run:\n +spotify-peer start --join ADDRESS$/);
+});
+
 t.test('a container is only blamed if no computer on its network answers', async (t) => {
   const inContainer: Evidence = { ...healthy, inside: 'docker' };
   t.match(multicastBlocked({ ...inContainer, machines: [machine(blocked)] })?.advice, /settings\. Until then/);

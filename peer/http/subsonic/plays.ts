@@ -183,11 +183,15 @@ async function queueShown(call: Call): Promise<ShownQueue> {
   const index = songs.length === 0 ? undefined : Math.min(before, songs.length - 1);
   const current = index === undefined ? undefined : toSubsonicSongId((songs[index] as SongJson).id);
 
+  // If the current song is gone, the song that takes its place starts from the beginning.
+  const isCurrentGone = !here.has(saved?.songs[saved.index] ?? '');
+  const positionMs = isCurrentGone ? 0 : saved?.positionMs;
+
   const queue = {
     username: who.name,
     changed: toSubsonicDate(saved?.at ?? 0),
     changedBy: saved?.app ?? 'spotify-peer',
-    position: index === undefined ? undefined : saved?.positionMs,
+    position: index === undefined ? undefined : positionMs,
     entry: await toSubsonicSongs(call, songs),
   };
   return { queue, index, current };

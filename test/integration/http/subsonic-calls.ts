@@ -1,5 +1,5 @@
 // What people make in music apps, on real peers: playlists, stars, ratings, plays and queues.
-import { rename, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
@@ -10,6 +10,7 @@ import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -195,6 +196,27 @@ t.test('a play reported twice counts once, and a queue of 1,000 songs keeps the 
     const { username, entry } = (await app.ask('getPlayQueue')).playQueue;
     t.strictSame({ username, entry }, { username: 'Anna', entry: [] }, 'cleared');
   }
+});
+
+t.test("a saved queue doesn't give a deleted song's position to the next song", async (t) => {
+  const folders = await home(t);
+  await fillWithMusic(folders.music);
+  const peer = await settledPeer(t, folders);
+  const { app, ids } = await appOf(peer);
+  const [b, c] = ids('bc');
+  await app.ask('savePlayQueue', { id: ids('abcd'), current: b, position: 400 });
+  const deleteSong = async (title: string): Promise<void> => {
+    await rm(join(folders.music, `${title}.mp3`));
+    await peer.core.folders.rescan();
+    await settled(peer);
+  };
+
+  await deleteSong('a');
+  t.match((await app.ask('getPlayQueue')).playQueue, { current: b, position: 400 }, 'another song was deleted');
+
+  await deleteSong('b');
+  t.match((await app.ask('getPlayQueue')).playQueue, { current: c, position: 0 });
+  t.match((await app.ask('getPlayQueueByIndex')).playQueueByIndex, { currentIndex: 0, position: 0 });
 });
 
 t.test('two machines that sort one list at once agree on it, and no song is doubled', async (t) => {

@@ -31,11 +31,13 @@ function houseText({ computers, usedAtMs }: DiskHouse): string {
   return printable(`from ${computers.join(', ') || 'one computer'}, last used on ${date}`);
 }
 
-/** Mentions what else the disk has: deleted songs, and the libraries of other houses. */
+/** Mentions what else the disk has: songs that left the library, and the libraries of other houses. A disk doesn't
+ *  record why a song left. */
 async function printLeftOut(disk: string, chosen: DiskHouse, deleted: number): Promise<void> {
   if (deleted > 0)
     print(
-      `The disk also has ${plural(deleted, 'deleted song')}. To include ${deleted === 1 ? 'it' : 'them'}, add --deleted`,
+      `The disk also has ${plural(deleted, 'song')} (deleted or no longer shared). ` +
+        `To include ${deleted === 1 ? 'it' : 'them'}, add --deleted`,
     );
   for (const other of (await housesOn(disk)).filter(({ id }) => id !== chosen.id))
     print(

@@ -87,7 +87,7 @@ t.test('the disk follows moves, new tags and deletions, also those made while it
   await computer(t, 'laptop', laptop);
   await holds(t, disk, await hashesIn(music));
   const to = beside(laptop, 'out');
-  t.match((await laptop.run('restore', '--from', disk)).stdout, /1 deleted song/);
+  t.match((await laptop.run('restore', '--from', disk)).stdout, /1 song \(deleted or no longer shared\)/);
   await laptop.run('restore', '--from', disk, '--deleted', '--to', to);
   t.strictSame(await hashesIn(join(to, 'rips')), {
     'image.flac': files['rips/image.flac'],
@@ -147,7 +147,10 @@ t.test('the earlier version of a song is not counted as a deleted song', async (
   await holds(t, disk, await hashesIn(laptop.music));
   const to = beside(laptop, 'out');
   for (const more of [[], ['--to', to]])
-    t.match((await laptop.run('restore', '--from', disk, ...more)).stdout, /has 1 deleted song/);
+    t.match(
+      (await laptop.run('restore', '--from', disk, ...more)).stdout,
+      /has 1 song \(deleted or no longer shared\)/,
+    );
   await laptop.run('restore', '--from', disk, '--deleted', '--to', to);
   t.equal((await hashesIn(to))['Für später/b-side (2).FLAC'], files['Für später/b-side.FLAC']);
 });

@@ -15,9 +15,15 @@ await put(join(root, 'Music/3.mp3'), 'three');
 
 t.test('the command needs no peer, and the next start is still the first', async (t) => {
   const run = (...args: string[]) => quickly('restore', '--from', from, '--data', data, ...args);
-  t.match(await run(), { code: 0, stdout: /^1.mp3\n3.mp3\n\n2 songs .* from attic.*1 deleted song/s });
+  t.match(await run(), {
+    code: 0,
+    stdout: /^1.mp3\n3.mp3\n\n2 songs .* from attic.*1 song \(deleted or no longer shared\)/s,
+  });
   t.strictSame(await restoredLibraries(data), []);
-  t.match(await run('--to', to), { code: 0, stdout: /Restored 2 of 2.*Couldn't verify 1 file.*1 deleted song/s });
+  t.match(await run('--to', to), {
+    code: 0,
+    stdout: /Restored 2 of 2.*Couldn't verify 1 file.*1 song \(deleted or no longer shared\)/s,
+  });
   const { peer } = await computer(t, 'laptop', { music: to, data });
   t.ok(peer.isFirstStart);
   t.strictSame(await restoredLibraries(data), [library]);

@@ -47,7 +47,7 @@ export const house = {
       ? `${common.computers(on)} online.`
       : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
   listen: (people: number): string => plural(people, { one: 'is listening', other: 'are listening' }),
-  more: (count: number): string => `${number(count)} more transfers`,
+  more: (count: number): string => `${number(count)} more ${plural(count, { one: 'transfer', other: 'transfers' })}`,
   computers: 'Your computers',
   offSince: (time: string): string => `Offline since ${time}`,
   off: 'Offline',

@@ -39,7 +39,7 @@ export const house: Texts['house'] = {
       ? `${common.computers(on)} en línea.`
       : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, plural(unreachable, { one: 'inaccesible', other: 'inaccesibles' }))}.`,
   listen: (people) => plural(people, { one: 'está escuchando', other: 'están escuchando' }),
-  more: (count) => `${number(count)} transferencias más`,
+  more: (count) => `${number(count)} ${plural(count, { one: 'transferencia', other: 'transferencias' })} más`,
   computers: 'Tus ordenadores',
   offSince: (time) => `Sin conexión (${time})`,
   off: 'Sin conexión',

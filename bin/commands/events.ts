@@ -59,7 +59,7 @@ const printJson = (event: EventJson): void => void process.stdout.write(`${JSON.
 
 async function linesFor(client: Client): Promise<(event: EventJson) => Promise<void>> {
   const look = lookOf(process.stdout);
-  let needsHeadings = true;
+  let needsHeadings = process.stdout.isTTY;
   const names = await EventNames.of(client);
   const profiles = await client.api('GET /api/profiles');
   const renamed = new Map<unknown, string>(profiles.filter(({ formerNames }) => formerNames).map(({ id, name }) => [id, name]));

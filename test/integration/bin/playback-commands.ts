@@ -66,7 +66,7 @@ t.test('a playlist plays whichever apostrophe is typed, but is only deleted by i
   t.match(await attempt('playlist', 'delete', "Mum's Sunday", '--profile', 'Anna'), { code: 4 });
 });
 
-t.test("events has headings in a pipe too, and calls a computer's speaker by the computer's name", async (t) => {
+t.test("events calls a computer's speaker by the computer's name, and gives a pipe no headings", async (t) => {
   const { peer, run } = await commandHouse(t);
   const speaker = speakerIdOf(peer.core.id);
   peer.core.house.devices.open({ id: speaker, type: 'speaker', person: '', isHere: true });
@@ -74,7 +74,7 @@ t.test("events has headings in a pipe too, and calls a computer's speaker by the
   await run('play', 'beta', '--on', KITCHEN, '--profile', 'Ben');
 
   const events = await run('events');
-  t.match(events, /^ LAMPORT +WHEN +COMPUTER +EVENT\n/);
+  t.notMatch(events, 'LAMPORT', 'scripts count on one line for each event');
   t.match(events, `Alpha by Nora Feld on ${peer.core.name}`);
   t.match(events, `Beta by Nora Feld on device ${KITCHEN.slice(0, 8)}`);
 });

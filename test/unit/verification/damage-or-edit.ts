@@ -73,7 +73,11 @@ const touch = (path: string, seconds: number): void => utimesSync(path, seconds,
 /** Replaces a file in one step, so that no scan sees it half written. */
 async function replace(path: string, bytes: Buffer, seconds: number): Promise<void> {
   writeFileSync(`${path}.new`, bytes);
-  touch(`${path}.new`, seconds);
+
+  // The kernel's clock ticks every few milliseconds, and an edit is only visible if it gets another ctime.
+  do touch(`${path}.new`, seconds);
+  while (statSync(`${path}.new`).ctimeMs === statSync(path).ctimeMs);
+
   await rename(`${path}.new`, path);
 }
 

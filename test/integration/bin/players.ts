@@ -1,5 +1,7 @@
 // What a player needs, and how it is noticed that one failed.
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, writeFileSync } from 'node:fs';
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
@@ -99,5 +101,44 @@ t.test(
       0,
     );
     t.equal(await playWith('plain', withoutScripting((await findProgram('mpv')) as string)), 0);
+  },
+);
+
+t.test(
+  'we end as the player does',
+  { skip: process.platform === 'win32' && 'the stand-ins are shell scripts' },
+  async (t) => {
+    const folder = t.testdir();
+    const player = (script: string): { name: 'mpv'; program: string } => {
+      const program = join(folder, `player-${script.length}-${Buffer.from(script).toString('hex').slice(-8)}`);
+      writeFileSync(program, `#!/bin/sh\n${script}\n`);
+      chmodSync(program, 0o755);
+      return { name: 'mpv', program };
+    };
+    const song = { url: 'http://x/', title: 'x' };
+    const listening = (): Listening => new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
+    t.equal(await play(player('exit 0'), song, listening()), 0);
+    await t.rejects(play(player('exit 2'), song, listening()), { code: 'SONG_UNAVAILABLE' });
+    await t.rejects(play({ name: 'mpv', program: join(folder, 'nothing') }, song, listening()), { code: 'NO_PLAYER' });
+
+    // Ctrl-C goes to the whole group of the terminal; a process group of its own stands in for it.
+    const waits = player("trap 'exit 4' INT TERM; echo ready; while :; do sleep 0.05; done");
+    const script = `import { play } from ${JSON.stringify(new URL('../../../bin/player/player.js', import.meta.url).href)};
+    const listening = { tick() {} };
+    process.exit(await play(${JSON.stringify(waits)}, ${JSON.stringify(song)}, listening));`;
+    for (const [signal, code, whole] of [
+      ['SIGINT', 130, true],
+      ['SIGTERM', 143, false],
+    ] as const) {
+      const child = spawn(process.execPath, ['--input-type=module', '-e', script], {
+        detached: true,
+        stdio: ['ignore', 'pipe', 'inherit'],
+      });
+      await once(child.stdout, 'data');
+      process.kill(whole ? -(child.pid as number) : (child.pid as number), signal);
+      const [exit] = (await once(child, 'exit')) as [number];
+      t.equal(exit, code, signal);
+      t.equal(spawnSync('pgrep', ['-g', String(child.pid)]).status ?? 1, 1, 'no player is left behind');
+    }
   },
 );

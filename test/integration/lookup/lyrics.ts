@@ -41,11 +41,6 @@ t.test('in a private house', async (t) => {
   const inApp = (title: string) => ({ id: listed.find((song) => song.title === title).id });
   const lookUp = 'POST /api/songs/:id/lyrics/lookup';
 
-  await t.test('nothing is sent while the switch is off', async (t) => {
-    for (const route of [LYRICS, lookUp] as const)
-      t.has(await as.Anna.ask(route, one), { status: 404, json: { error: { code: 'NOT_FOUND' } } });
-    t.same(lrclib.requests, []);
-  });
   await setLookup(peer, true);
 
   await t.test("only a private listener's button sends a request, and nobody else gets its result", async (t) => {

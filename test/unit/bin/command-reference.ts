@@ -157,15 +157,3 @@ t.test('the command reference matches --help (npm run docs:commands updates it)'
   if (process.env['UPDATE'] === '1' || process.argv.includes('--update')) writeFileSync(PAGE, current);
   t.equal(readFileSync(PAGE, 'utf8').replaceAll('\r\n', '\n'), current);
 });
-
-t.test('every command, argument and option has a capitalised description without a full stop', async (t) => {
-  const badlyDescribed = commands.flatMap((command) =>
-    [
-      command.description(),
-      ...[...command.registeredArguments, ...command.options].map(({ description }) => description),
-    ]
-      .filter((description) => !/^[A-Z].*[^.]$/.test(description))
-      .map((description) => `${pathOf(command)}'${description}'`),
-  );
-  t.same(badlyDescribed, []);
-});

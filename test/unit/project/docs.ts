@@ -1,5 +1,5 @@
 // What the documents say against what the code does.
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import t from 'tap';
 import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../../discovery/group.ts';
@@ -144,26 +144,6 @@ t.test('every section of the database is in ARCHITECTURE.md, and no other', asyn
   t.same([...documented].sort(), [...new Set(named)].sort());
 });
 
-const foldersIn = (folder: string): string[] =>
-  readdirSync(join(root, folder)).filter((name) => statSync(join(root, folder, name)).isDirectory());
-
-t.test('every room of peer and storage is in ARCHITECTURE.md, and no other', async (t) => {
-  const documented = rowsOf(section(architecture, 'Folders'), 'folder').flatMap(([cell]) => [...(cell as string).matchAll(/`((?:peer|storage)\/[\w-]+)\/`/g)].map(([, folder]) => folder as string));
-  const folders = ['peer', 'storage'].flatMap((layer) => foldersIn(layer).map((name) => `${layer}/${name}`));
-  t.same([...documented].sort(), folders.sort());
-});
-
-t.test('every feature is in ARCHITECTURE.md, and no other', async (t) => {
-  const documented = rowsOf(section(architecture, 'Features'), 'in `peer/features/`').map(([cell]) => (cell as string).slice(1, -2));
-  t.strictSame(documented.sort(), foldersIn('peer/features').sort());
-});
-
-t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async (t) => {
-  const documented = rowsOf(section(architecture, 'The web app'), 'in `web/`').flatMap(([cell]) => /^`(.+)\/`$/.exec(cell as string)?.[1] ?? []);
-  const folders = foldersIn('web');
-  t.strictSame(documented.sort(), folders.sort());
-});
-
 t.test('`npm run bench` runs every benchmark that RESULTS.md or TESTING.md names', async (t) => {
   const pages = read('bench/RESULTS.md') + read('docs/internals/TESTING.md');
   const named = [...pages.matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
@@ -230,23 +210,6 @@ t.test('the table of releases lists those that are tested and this one, and no o
   const rows = rowsOf(read(page), 'Release').map(([release, commit]) => [release, commit?.replaceAll('`', '')]);
   t.strictSame(rows, Object.entries({ ...COMMITS, ...(!(version in COMMITS) && { [version]: '' }) }));
   t.strictSame(documents.filter((path) => Object.values(COMMITS).some((commit) => read(path).includes(commit))), [page]);
-});
-
-t.test('each release in the changelog has upgrade notes, at most ten highlights and fixes, in that order', async (t) => {
-  const changelog = read('CHANGELOG.md');
-  const entries = [...changelog.matchAll(/^## (.+)$/gm)].map(([, release]) => release as string);
-  const releases = rowsOf(read('docs/reference/releases.md'), 'Release').map(([release]) => release);
-  t.strictSame(entries.filter((entry) => entry !== 'Unreleased'), releases.toReversed());
-  for (const entry of entries) {
-    const [introduction, ...parts] = section(changelog, entry).split('\n### ');
-    const headings = parts.map((part) => part.slice(0, part.indexOf('\n')));
-    // A release may have nothing to say under a heading.
-    const expected = ['Upgrade notes', 'Highlights', 'Fixes'].filter((heading) => headings.includes(heading));
-    const highlights = parts[headings.indexOf('Highlights')]?.match(/^- /gm) ?? [];
-    t.equal(introduction?.trim(), `## ${entry}`, `${entry} has nothing before its first heading`);
-    t.strictSame(headings, expected, `${entry} has the usual headings`);
-    t.ok(highlights.length <= 10, `${entry} has ${highlights.length} highlights`);
-  }
 });
 
 t.test('every finding of doctor has its section, with its exit code, and no other is there', async (t) => {

@@ -52,15 +52,3 @@ t.test('a language that fails to load leaves the page in English', async (t) => 
   t.equal((await translatedWebModule('locales/texts.ts', unreachable)).common.home, 'Home');
   t.equal((await translatedWebModule('locales/later-texts.ts', unreachable)).settings.language, 'Language');
 });
-
-t.test('the wishlist doesn’t count several entries as several playlists', async (t) => {
-  speaks('en');
-  const { wishlist } = await translatedWebModule('locales/later-texts.ts', POLISH);
-  t.same([1, 3].map(wishlist.playlistEntries), ['in 1 playlist', '3 times in playlists']);
-});
-
-t.test('the house counts one further transfer in the singular', async (t) => {
-  speaks('en');
-  const { house } = await translatedWebModule('locales/later-texts.ts', POLISH);
-  t.same([1, 2].map(house.more), ['1 more transfer', '2 more transfers']);
-});

@@ -24,6 +24,6 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
     process.stdout.write(`That doesn't include the songs on a disk that is missing. ${COPIES_DISK_MISSING}\n`);
     process.exitCode = FAILED;
   }
-  // by what is known now: a script that switches machines off needs the end of `leave`, for which others confirm that they keep what they have
+  // by what is known now: a script that switches machines off needs the end of `retire`, for which others confirm that they keep what they have
   if (!isSafe(answer)) process.exitCode = FAILED;
 }

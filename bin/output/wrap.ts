@@ -18,7 +18,7 @@ const ARGUMENT_PIECE = String.raw`(?:'[^']*'|"[^"]*"|\\.|(?![;,.] | \().)`;
 const OWN_COMMAND = String.raw`${START}${PROGRAM} ${ARGUMENT_PIECE}*\S*`;
 /** A tool's command, or anything after "run: ", takes the rest of the line, as in "with: sudo ufw allow 7700". */
 const COMMAND_TO_LINE_END = `(?:${START}${TOOLS} |(?<=run: )).+`;
-/** A command in quotes or backticks, with the punctuation after it, as in "Run 'spotify-peer network trust'." */
+/** A command in quotes or backticks, with the punctuation after it, as in "Run 'spotify-peer house trust'." */
 const QUOTED_COMMAND = String.raw`(?<quote>['"\x60])(?:${PROGRAM}|${TOOLS}) .*?\k<quote>\S*`;
 const PLAIN_WORD = '[^ ]+';
 /** Captures the spaces before a piece of text that must not be broken, and that piece. */

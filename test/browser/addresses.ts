@@ -110,11 +110,6 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
     '/settings/advanced': '/?app#at=/house/this-computer',
     '/settings/advanced#network': '/?app#at=/house/this-computer#network',
     '/#at=/settings/advanced#copies': '/?app#at=/house/this-computer#copies',
-    '/#at=/settings/advanced#address': '/?app#at=/house#address',
-    '/#at=/settings#logins': '/?app#at=/house/this-computer#logins',
-    '/settings/house': '/?app#at=/house',
-    '/#at=/house#this-computer': '/?app#at=/house/this-computer',
-    '/#at=/recovery#copy-only': '/?app#at=/house/this-computer#copy-only',
   };
   for (const [from, to] of Object.entries(opened)) {
     await phone.open(from);

@@ -188,7 +188,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   await page.getByRole('link', { name: 'Tides · Ada' }).first().click();
   await page.locator('.facts', { hasText: /Uploaded by\s*Ben/ }).waitFor();
 
-  await page.goto(`${peer.httpUrl}/settings#uploads`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await button(page, 'Stop accepting uploads').click();
   await button(page, 'Accept uploads').waitFor();
   t.strictSame((await client.api('GET /api/uploads')).inboxes, []);

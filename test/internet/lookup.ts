@@ -34,7 +34,7 @@ t.test('the real services provide lyrics and a cover', { timeout: 2 * PATIENCE_M
   }
   const peer = await settledPeer(t, folders);
   await settled(peer);
-  const { code, stderr } = await run('network', 'set', 'lookup', 'on', '--data', folders.data);
+  const { code, stderr } = await run('house', 'set', 'lookup', 'on', '--data', folders.data);
   assert.equal(code, 0, stderr);
 
   const songs = await songsOf(peer);

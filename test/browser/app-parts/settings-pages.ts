@@ -109,28 +109,17 @@ appTest('the computer’s login is explained once, and with the app menu only if
   await page.getByText('Open spotify-peer from the app menu on study').waitFor();
 });
 
-appTest('links to the old places of sections open the right page, with the section in view', async (t, watch) => {
+appTest('a link to a section expands it and brings it into view', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   const page = await watch.visit(peer.loginLink(), { name: 'Ben', device: SMALL_PHONE });
-  for (const from of ['/recovery#computers', '/settings/advanced#backups']) {
-    await page.goto(peer.httpUrl + from);
-    await page.locator(`.restore-page ${new URL(page.url()).hash}`).waitFor();
-  }
-  const moved = {
+  const links = {
     '/settings#history': '/settings#history',
-    '/settings#network': '/house/this-computer#network',
-    '/settings#apps': '/settings#apps',
-    '/settings#add': '/house#add',
-    '/settings/house#music': '/house#music',
-    '/settings#uploads': '/house/this-computer#folders',
-    '/settings#network-speakers': '/house#network-speakers',
-    '/recovery#damaged': '/house/this-computer#damaged',
+    '/house#music': '/house#music',
     '/settings/advanced#computer': '/house/this-computer#computer',
-    '/settings#lookup': '/house#lookup',
-    '/house/this-computer#lookup': '/house#lookup',
-    '/settings#copies': '/house/this-computer#copies',
+    '/house#lookup': '/house#lookup',
+    '/house/this-computer#copies': '/house/this-computer#copies',
   };
-  for (const [from, to] of Object.entries(moved)) {
+  for (const [from, to] of Object.entries(links)) {
     await page.goto(peer.httpUrl + from);
     await page.waitForURL(peer.httpUrl + to);
     const { hash } = new URL(page.url());

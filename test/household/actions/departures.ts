@@ -32,7 +32,7 @@ async function runLeave({ house }: World, computer: string): Promise<string> {
   return isDone(leaving) ? handedOverText(leaving, await client.status()) : '';
 }
 
-/** As `network join` does, this offers the last copies to the computers that stay. */
+/** As `house join` does, this offers the last copies to the computers that stay. */
 async function handOver({ house, model }: World, computer: string): Promise<void> {
   const client = house.client(computer);
   const isHandedOver = async (): Promise<boolean> => (await client.status()).copyOnly?.onlyHere === 0;

@@ -53,7 +53,7 @@ export function restoreProfile({ joinCode }: Household, { from, to }: Transfer, 
   }
 }
 
-/** A profile as `network open` shows it to everyone. */
+/** A profile as `house open` shows it to everyone. */
 export function opened(profile: Profile, hasConsent: boolean): Profile {
   const copy = { ...structuredClone(profile), account: undefined };
   for (const item of hasConsent ? [] : copy.items.values()) {
@@ -64,7 +64,7 @@ export function opened(profile: Profile, hasConsent: boolean): Profile {
   return copy;
 }
 
-/** Returns what was done after `network open`. What a person has shared at home in the meantime stays shared. */
+/** Returns what was done after `house open`. What a person has shared at home in the meantime stays shared. */
 export function mergeBack(home: Household, from: Profile): void {
   const to = home.profiles.find(({ id }) => id === from.id) ?? addProfile(home, from.people, from.id);
   if (to.items.size > 0) from.isListeningPrivate = false;

@@ -7,7 +7,7 @@ export interface Item {
   readonly kind: 'playlist' | 'like' | 'play' | 'alarm' | 'finish' | 'hidden album' | 'hidden genre';
   /** The playlist's name, or the song's title. */
   readonly name: string;
-  /** optional: one side of a merge had kept it, and the other had removed it. withheld: `network open` left it out. */
+  /** optional: one side of a merge had kept it, and the other had removed it. withheld: `house open` left it out. */
   state: 'kept' | 'removed' | 'optional' | 'withheld';
   /** Only for a playlist. Likes and plays follow their profile's setting. */
   isPrivate: boolean;
@@ -42,9 +42,9 @@ export interface Household {
   /** Undefined while its network is open. */
   joinCode: string | undefined;
   readonly profiles: Profile[];
-  /** The computers that were there when it was made private. Only they take its data along in `network open`. */
+  /** The computers that were there when it was made private. Only they take its data along in `house open`. */
   readonly founders: Set<string>;
-  /** Whether a computer started it by running `network open`. */
+  /** Whether a computer started it by running `house open`. */
   readonly isReopened: boolean;
   lastToLeave?: string;
 }
@@ -85,7 +85,7 @@ export class People {
   readonly households: Household[] = [];
   /** By the name of their file. */
   readonly backups = new Map<string, readonly Profile[]>();
-  /** The destination of `network back` for each computer. */
+  /** The destination of `house back` for each computer. */
   readonly previousNetworks = new Map<string, number>();
   /** The computers that still store an open network that they have left. */
   readonly storingOpenNetwork = new Set<string>();

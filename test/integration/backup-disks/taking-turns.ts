@@ -179,7 +179,7 @@ t.test('the disk takes over from a leaving computer, although the cache has no r
   await laptop.api.post('storage', { cacheBytes: 0 });
   const desk = await withMusic(t, 'desk', { 'desk.flac': song(6) });
   await caughtUp(laptop, desk);
-  t.match(await desk.run('leave'), { code: 0, stdout: /verified/ });
+  t.match(await desk.run('retire'), { code: 0, stdout: /verified/ });
 });
 
 t.test('consent holds when the house goes private, but not in another house', async (t) => {

@@ -41,7 +41,7 @@ t.test('a confirmation covers neither a new music folder nor a disk that was for
   await protectionIs(nas, { songs: 0 });
   await confirm();
   await protectionIs(nas, { songs: 1 });
-  await nas.run('storage', '--forget-disk', basename(usb));
+  await nas.run('backup-disk', 'forget', basename(usb));
   await nas.run('storage', '--full-copy', '--folder', usb);
   await settled(nas);
   t.match((await nas.run('safe')).stdout, /^0 of 1 song safe.*\nCan't tell/);

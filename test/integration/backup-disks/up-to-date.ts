@@ -67,7 +67,7 @@ t.test('user data is not written through a link, and the disk fails until the li
 t.test('going private warns about a disk that gets user data, and says how to stop that', async (t) => {
   const { laptop, disk } = await laptopWithDisk(t, MUSIC);
   await laptop.api.post('storage/data', { withData: true });
-  t.match((await laptop.run('network', 'close', '--json')).stderr, /RED still gets .* unencrypted.*--no-with-data/s);
+  t.match((await laptop.run('house', 'close', '--json')).stderr, /RED still gets .* unencrypted.*--no-with-data/s);
   await laptop.run('storage', '--full-copy', '--folder', disk, '--no-with-data');
   t.has(await cardOn(laptop), { withData: false });
 });

@@ -37,11 +37,11 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
   const songs = (await songsOf(peer)).map((song) => song.id.slice(0, 8));
   await does('playlist', 'add', 'Home', ...songs);
   t.same((await json('playlist', 'show', 'home')).items.length, 5, 'by ids');
-  await does('star', 'alpha');
-  await does('star', songs[2] as string);
-  t.same((await json('stars')).map(({ song }: any) => song.title), ['Gamma', 'Alpha']);
-  t.match(await does('unstar', 'somebody', 'alpha'), /^Unliked Somebody - Alpha$/m);
-  t.match(await does('stars'), /^1 +Gamma/m);
+  await does('like', 'alpha');
+  await does('like', songs[2] as string);
+  t.same((await json('likes')).map(({ song }: any) => song.title), ['Gamma', 'Alpha']);
+  t.match(await does('unlike', 'somebody', 'alpha'), /^Unliked Somebody - Alpha$/m);
+  t.match(await does('likes'), /^1 +Gamma/m);
   t.match(await does('like', 'beta'), /^Liked Somebody - Beta$/m);
   t.match(await does('unlike', 'beta'), /^Unliked Somebody - Beta$/m);
   t.match((await quickly('playlist', 'list', '--data', data, '--profile', 'Ben')).stdout, 'playlist list --all');
@@ -59,7 +59,7 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
     ['a number beyond the end', 4, /no song at position 9 in Home, which has 5 songs/, 'playlist', 'remove', 'home', '9'],
     ['a place beyond the end', 2, /can't move to position 9/, 'playlist', 'move', 'home', '1', '9'],
     ['a song that is not there', 4, /no song matches/, 'playlist', 'add', 'home', 'zzzz'],
-    ['a star that is not there', 4, /nora has no liked song/, 'unstar', 'beta'],
+    ['a star that is not there', 4, /nora has no liked song/, 'unlike', 'beta'],
     ['a rating that is none', 2, /a rating from 1 to 5 .* and a song, for example: .* rate 4 please hold/, 'rate', '6', 'beta'],
     ['a rating of no song', 2, /a rating from 1 to 5 .* and a song/, 'rate', '4'],
     ['a rating that is not there', 4, /nora has no rated song matching 'beta'/, 'rate', '0', 'beta'],
@@ -105,9 +105,9 @@ t.test('what cannot work is said in one line, with the code for scripts', async 
     ['a machine that was never here', 4, /no computer is named/, 'forget', 'nobody', '--data', data],
     ['a limit that is none', 2, /--limit/, 'search', '--limit', '0', '--data', data],
     ['a limit of events that is none', 2, /--limit/, 'events', '--limit', 'all', '--data', data],
-    ['a network command that is none', 2, /unknown command 'sho' for 'house'; choose from show, close, open, trust, untrust, back, set, join; see/, 'network', 'sho'],
-    ['a network that is not here', 4, /no other house has an ID starting with deadbeef/, 'network', 'join', 'deadbeef', '--data', data],
-    ['a wrong code', 2, /code/, 'network', 'join', 'lusab-babad', '--data', data],
+    ['a network command that is none', 2, /unknown command 'sho' for 'house'; choose from show, close, open, trust, untrust, back, set, join; see/, 'house', 'sho'],
+    ['a network that is not here', 4, /no other house has an ID starting with deadbeef/, 'house', 'join', 'deadbeef', '--data', data],
+    ['a wrong code', 2, /code/, 'house', 'join', 'lusab-babad', '--data', data],
     ['no peer here', 3, /not running on this computer/, 'login', '--data', other],
   ];
   for (const [what, code, says, ...args] of cases) {

@@ -40,7 +40,7 @@ t.test('a computer without music or a speaker says what is missing', async (t) =
   const { peer } = JSON.parse((await run('status --json')).stdout);
   t.match(await run(`pause --on ${peer.name}`), { code: 4, stderr: /isn't a speaker.*--speaker/ });
   t.match(await run('pause'), { code: 4, stderr: /the player's keys/ });
-  t.match((await run('network')).stdout, /^The house '.+' is open/);
+  t.match((await run('house')).stdout, /^The house '.+' is open/);
 });
 
 t.test('only a speaker can confirm that it is playing', async (t) => {

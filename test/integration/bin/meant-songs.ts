@@ -41,7 +41,7 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
     return { total: matches.length, songs: matches.slice(0, limit) };
   });
   const does = (...args: string[]): ReturnType<typeof quickly> => quickly(...args, '--data', data, '--profile', 'Eva');
-  for (const command of ['star', 'hide']) {
+  for (const command of ['like', 'hide']) {
     const exact = await does(command, 'rain');
     t.match(exact, { code: 0, stdout: /Nora - Rain( for |\n)/, stderr: '' }, `${command}: nothing to choose`);
     const { code, stdout, stderr } = await does(command, 'rain ', '--json');
@@ -60,10 +60,10 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
     t.match(await does(command, 'nothing'), { code: 4, stderr: /no song matches 'nothing'/ });
   }
   t.match(
-    await does('star', ''),
+    await does('like', ''),
     { code: 2, stderr: /specify search terms or a song ID/ },
     'a search for nothing finds everything',
   );
   t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Keeping a copy of Nora - Rain\. / });
-  t.match(await does('unstar', 'ra'), { code: 0, stdout: /^Unliked / });
+  t.match(await does('unlike', 'ra'), { code: 0, stdout: /^Unliked / });
 });

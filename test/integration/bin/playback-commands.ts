@@ -125,7 +125,7 @@ t.test('devices shows what control and pause have done', async (t) => {
   t.match(await device(), { state: 'paused', queue: null, pausedQueue: { person: 'Anna' } });
   await run('resume');
   t.match(await device(), { state: 'playing' });
-  const { peer } = JSON.parse(await run('peers', '--json'));
+  const { peer } = JSON.parse(await run('status', '--json'));
   await run('pause', '--on', peer.name);
   t.match(await device(), { state: 'paused' }, "a computer's name stands for its renamed speaker");
 });

@@ -9,11 +9,11 @@ import { until } from '../../lab/until.ts';
 t.test('the profile is remembered, and --profile overrides it once', async (t) => {
   const { run, attempt } = await commandHouse(t);
   t.match(JSON.parse(await run('profile', '--json')), { remembered: false });
-  await run('star', 'alpha', '--profile', 'Ben');
+  await run('like', 'alpha', '--profile', 'Ben');
   t.equal(await run('profile', 'Anna', 'Lee'), 'Commands act as Anna Lee\n');
-  t.equal((await attempt('star', 'beta')).stderr, '', 'a chosen profile needs no hint');
-  t.match(await run('stars', '--profile', 'anna lee'), /Beta/);
-  t.notMatch(await run('stars', '--profile', 'Ben'), /Beta/);
+  t.equal((await attempt('like', 'beta')).stderr, '', 'a chosen profile needs no hint');
+  t.match(await run('likes', '--profile', 'anna lee'), /Beta/);
+  t.notMatch(await run('likes', '--profile', 'Ben'), /Beta/);
   t.match(await attempt('profile', ' '), { code: 2 });
   t.same(JSON.parse(await run('profile', '--json')), { name: 'Anna Lee', remembered: true });
   t.match(await quickly('profile', 'Ida', '--data', `${t.testdir()}/new`), { code: 0 }, 'without a peer');
@@ -21,11 +21,11 @@ t.test('the profile is remembered, and --profile overrides it once', async (t) =
 
 t.test('a command that creates a profile for the username points to the existing ones', async (t) => {
   const { run, attempt } = await commandHouse(t);
-  await run('star', 'alpha', '--profile', 'Anna Lee');
-  t.equal((await attempt('stars')).stderr, '', 'reading creates no profile');
+  await run('like', 'alpha', '--profile', 'Anna Lee');
+  t.equal((await attempt('likes')).stderr, '', 'reading creates no profile');
   const hint = /^Acting as a new person, .* someone else \(Anna Lee\), run: .* profile NAME\n$/;
-  t.match(await attempt('star', 'beta'), { code: 0, stderr: hint });
-  t.equal((await attempt('star', 'gamma')).stderr, '', 'the profile exists now');
+  t.match(await attempt('like', 'beta'), { code: 0, stderr: hint });
+  t.equal((await attempt('like', 'gamma')).stderr, '', 'the profile exists now');
 });
 
 t.test("someone else's playlist is found by a unique name, as far as its owner allows", async (t) => {
@@ -59,12 +59,12 @@ t.test("someone else's playlist is found by a unique name, as far as its owner a
   }
 });
 
-t.test('correct --genre changes the genre until it is undone', async (t) => {
+t.test('edit --genre changes the genre until it is undone', async (t) => {
   const { run, attempt } = await commandHouse(t);
   const genres = async (): Promise<string> => (await attempt('genres')).stdout;
-  t.match(await run('correct', 'beta', '--genre', 'Sea', 'Shanty'), /genre Sea Shanty/);
+  t.match(await run('edit', 'beta', '--genre', 'Sea', 'Shanty'), /genre Sea Shanty/);
   await until('the genre is listed', SOON_MS, genres, (text) => text.includes('Sea Shanty'));
-  t.match(await run('correct'), /Beta: genre Sea Shanty/);
-  await run('correct', 'beta', '--undo');
+  t.match(await run('edit'), /Beta: genre Sea Shanty/);
+  await run('edit', 'beta', '--undo');
   await until('the genre is gone', SOON_MS, genres, (text) => !text.includes('Sea Shanty'));
 });

@@ -60,7 +60,7 @@ for (const hasDesktop of [true, false]) {
 t.test('the join code stays on the screen', { skip: terminalMissing }, async (t) => {
   const { peer, data } = await computer(t, 'attic');
   await peer.core.network.close({ newKey: false });
-  const text = await openTerminal(t, ['network', 'show', '--data', data]).closed;
+  const text = await openTerminal(t, ['house', 'show', '--data', data]).closed;
   t.match(text, 'this join code');
   t.ok(text.split('\n').length <= ROWS, text);
 });

@@ -16,7 +16,7 @@ t.test('scripts make the first owner, who then decides', async (t) => {
     });
   t.match((await user([])).stdout, /This house is open, .* house close$/m);
   t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 2, stderr: /nobody logs in to an open house/ });
-  const closed = await quickly('network', 'close', '--data', where.data);
+  const closed = await quickly('house', 'close', '--data', where.data);
   t.match(closed, { code: 0, stdout: /user add NAME --owner$/m, stderr: /^$/ });
 
   t.match(
@@ -94,7 +94,7 @@ t.test(
   async (t) => {
     const where = await home(t);
     const peer = await settledPeer(t, where);
-    const command = [process.execPath, PROGRAM, 'network', 'close', '--data', where.data]
+    const command = [process.execPath, PROGRAM, 'house', 'close', '--data', where.data]
       .map((word) => `'${word}'`)
       .join(' ');
     const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null']);

@@ -140,7 +140,7 @@ t.test('who does not hold the role has nothing copied, by whatever token, and sp
   for (const peer of [a, b]) await onMachines(peer, 1, 2);
 });
 
-const command = ({ data }: Home, ...args: readonly string[]): Promise<Ended> => (args[0] === 'leave' ? run : quickly)(...args, '--data', data);
+const command = ({ data }: Home, ...args: readonly string[]): Promise<Ended> => (args[0] === 'retire' ? run : quickly)(...args, '--data', data);
 
 t.test('who leaves is told when all it had is elsewhere, and nobody copies where no copies are wanted', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
@@ -148,10 +148,10 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   await writeFile(join(one.music, 'x.wav'), file);
   const a = await start(t, one, { name: 'a' });
   await until('a has scanned its song', SOON_MS, () => songsOf(a), ({ length }) => length === 1);
-  t.match(await command(one, 'network', 'set', 'copies', '1'), { code: 0, stdout: /^Songs will no longer be copied/ });
-  t.match(await command(one, 'network', 'set', 'copies', '0x2'), { code: 2, stderr: /from 1 to 8/ });
+  t.match(await command(one, 'house', 'set', 'copies', '1'), { code: 0, stdout: /^Songs will no longer be copied/ });
+  t.match(await command(one, 'house', 'set', 'copies', '0x2'), { code: 2, stderr: /from 1 to 8/ });
   const interrupted = async (...args: readonly string[]): Promise<{ readonly code: number | null; readonly stdout: string }> => {
-    const child = spawn(process.execPath, [PROGRAM, 'leave', ...args, '--data', one.data], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [PROGRAM, 'retire', ...args, '--data', one.data], { stdio: ['ignore', 'pipe', 'inherit'] });
     t.teardown(() => child.kill('SIGKILL'));
     let stdout = '';
     child.stdout.on('data', (text) => (stdout += text));
@@ -169,10 +169,10 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   await until('b knows the song and the setting', SOON_MS, async () => [(await songsOf(b)).length, (await b.core.network.show()).copies], ([songs, copies]) => songs === 1 && copies === 1);
   t.match(await command(two, 'safe', 'a'), { code: 1, stdout: /^Without a, 1 song would be lost .*:\n {2}Only here by Somebody\n$/ });
   t.match(await command(one, 'events', '--json'), { stdout: /"setting":"copies"/ });
-  const left = await command(one, 'leave');
+  const left = await command(one, 'retire');
   t.match(left, { code: 0, stdout: /safe to switch it off\.\n$/ });
   t.match(await command(two, 'safe', 'a'), { code: 0, stdout: /^Right now, no songs would be lost without a\.\n/ });
-  t.match(await command(one, 'leave', '--cancel'), { code: 0, stdout: 'Cancelled. This computer is staying in the house.\n' });
+  t.match(await command(one, 'retire', '--cancel'), { code: 0, stdout: 'Cancelled. This computer is staying in the house.\n' });
   await a.stop();
   const [song] = await songsOf(b);
   t.equal(song?.machines, 1);
@@ -184,7 +184,7 @@ t.test('who waits to leave is told when that is over because the machine changed
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Here') }));
   const a = await start(t, one, { name: 'a' });
   for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another house/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /retire --cancel/]] as const) {
-    const left = command(one, 'leave');
+    const left = command(one, 'retire');
     await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();
     t.match(await left, { code: 1, stdout: reason });

@@ -46,7 +46,7 @@ t.test('a NAS folder that two computers mount is only protected by spares, which
   await protectionIs(desk, { songs: 2, withoutSpare: 0 });
   await rename(nas.music, `${nas.music} unmounted`);
   const { music } = await home(t);
-  t.match(await laptop.run('restore', '--machine', 'desk', '--to', music), { code: 0 });
+  t.match(await laptop.run('restore', '--computer', 'desk', '--to', music), { code: 0 });
   t.strictSame(Object.values(await hashesIn(music)).sort(), before);
 });
 

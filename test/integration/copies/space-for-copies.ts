@@ -185,11 +185,11 @@ t.test(
     await laptop.run('storage', '--no-folder');
     await laptop.peer.stop();
 
-    t.match((await nas.run('restore', '--machine', 'nas', '--to', nas.music)).stdout, /8 were already there/);
+    t.match((await nas.run('restore', '--computer', 'nas', '--to', nas.music)).stdout, /8 were already there/);
     t.strictSame(await hashesIn(nas.music), before, 'files that the computer still has are not duplicated');
     await rm(nas.music, { recursive: true });
     const to = join(dirname(nas.music), 'new');
-    t.match(await nas.run('restore', '--machine', 'nas', '--to', to), { code: 0 });
+    t.match(await nas.run('restore', '--computer', 'nas', '--to', to), { code: 0 });
     t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(before).sort());
   },
 );

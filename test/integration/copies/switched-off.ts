@@ -86,7 +86,7 @@ t.test('forgetting an unplugged disk warns about the last copies on it', async (
   await hall.peer.stop();
   await rename(usb, `${usb} unplugged`);
   hall = await computer(t, 'hall', hall);
-  t.match(await hall.run('storage', '--forget-disk', basename(usb)), { code: 0, stderr: /last copy of 1 song\./ });
+  t.match(await hall.run('backup-disk', 'forget', basename(usb)), { code: 0, stderr: /last copy of 1 song\./ });
 
   await rename(`${usb} unplugged`, usb);
   await hall.run('storage', '--full-copy', '--folder', usb);

@@ -46,7 +46,7 @@ t.test('settled computers have finished scanning, replicating, copying, restorin
   await settled(hall);
   t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(await hashesIn(atticHome.music)).sort());
 
-  await hall.run('network', 'set', 'copies', '1');
+  await hall.run('house', 'set', 'copies', '1');
   await hall.api.post('storage', { cacheBytes: 0 });
   await settled(attic, hall);
   t.equal(await countIn(hall, '.chunks'), 0);

@@ -13,7 +13,7 @@ t.test('a computer enters with its music alone, and can go back and forth', asyn
   const { desk, friend, id, laptop: first } = await laptopFromFriend(t);
   // Only the friend's house is there to be adopted.
   await desk.peer.stop();
-  t.match(await first.run('network', 'join', id, '--alone'), { code: 0, stdout: /None of its.*Left behind/s });
+  t.match(await first.run('house', 'join', id, '--alone'), { code: 0, stdout: /None of its.*Left behind/s });
   await first.peer.stop();
   const laptop = await computer(t, 'laptop', first);
   t.same(...(await seesOtherHouse(laptop)));
@@ -21,7 +21,7 @@ t.test('a computer enters with its music alone, and can go back and forth', asyn
   await settled(again, laptop);
   t.strictSame([await contentsOf(again), await contentsOf(friend)], [AT_HOME, AT_FRIEND]);
 
-  await laptop.run('network', 'back');
+  await laptop.run('house', 'back');
   await settled(friend, laptop);
   await seesOtherHouse(laptop);
   t.strictSame(await contentsOf(laptop), AT_FRIEND);
@@ -41,7 +41,7 @@ t.test('only the named person comes along, and a forgotten computer gets nothing
   await friend.peer.stop();
   await laptop.api.post('forget', { peer: friend.peer.core.id });
   const join = (code: string, name: string) =>
-    laptop.run('network', 'join', code, '--alone', '--bring', '--profile', name);
+    laptop.run('house', 'join', code, '--alone', '--bring', '--profile', name);
   t.match(await join(id, 'Ana'), { code: 4 });
   t.match(await join('0'.repeat(32), 'Anna'), { code: 4 }, 'a mistyped ID is no passphrase');
   t.match(await join(id, 'Anna'), { code: 0 });
@@ -57,12 +57,12 @@ t.test(
   async (t) => {
     const { desk, id, laptop } = await laptopFromFriend(t);
     t.match(
-      await inTerminal(t, laptop.data, `network join ${id}`, ''),
+      await inTerminal(t, laptop.data, `house join ${id}`, ''),
       /along: laptop, friend\s.*of: Anna, Fay.*--alone.*nothing was changed/s,
     );
     const { people } = await laptop.peer.core.session();
     const answers = people.profiles.all().map(({ name }) => (name === 'Anna' ? 'y' : ''));
-    t.match(await inTerminal(t, laptop.data, `network join ${id} --alone`, ...answers), /Bring Fay's.*Copied/s);
+    t.match(await inTerminal(t, laptop.data, `house join ${id} --alone`, ...answers), /Bring Fay's.*Copied/s);
     await settled(desk, laptop);
     t.strictSame(await contentsOf(desk), WITH_ANNA);
   },

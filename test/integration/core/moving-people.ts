@@ -59,7 +59,7 @@ class Computer {
     (await this.as(name, (people) => this.peer.core.logins.logIn(people, name, PASSWORD))).token;
   code = async () => (await this.network.show()).code as string;
   run = (args: readonly string[], input = '') =>
-    carryOut({ args: ['network', ...args, '--data', this.home.data], input });
+    carryOut({ args: ['house', ...args, '--data', this.home.data], input });
   as = <T>(name: string, work: (people: People, who: NamedProfile) => T | Promise<T>): Promise<T> =>
     this.peer.core.people((people) => work(people, people.profiles.named(name)));
   addAccount = (name: string) =>
@@ -259,7 +259,7 @@ t.test("the request of release 0.3, which has no body, opens the network with th
 
 t.test('a terminal is asked before anything is exposed or copied', { skip: terminalMissing }, async (t) => {
   const { ours, code } = await twoAnnas(t);
-  const answer = (words: string, ...answers: string[]) => inTerminal(t, ours.home.data, `network ${words}`, ...answers);
+  const answer = (words: string, ...answers: string[]) => inTerminal(t, ours.home.data, `house ${words}`, ...answers);
   await carryOut({ args: ['profile', 'Anna', '--data', ours.home.data], input: '' });
   t.match(await answer('open', ''), /private listening: Anna/, "the laptop may remember its previous owner's name");
   t.match(await answer('open --profile Ben', ''), /private listening: Anna.*nothing was changed/s);

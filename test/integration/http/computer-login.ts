@@ -252,10 +252,10 @@ t.test('commands that enter a private house log browsers out, and say how to log
   const porch = await computer(t, 'porch');
   const browsers = [await linked(attic.peer), await linked(porch.peer)];
   const advice = /To log in again, run: .* login\n/;
-  t.match((await attic.run('network', 'close')).stdout, advice);
+  t.match((await attic.run('house', 'close')).stdout, advice);
   t.strictSame(await Promise.all(browsers.map(loginsOf)), ['none', 'computer']);
-  t.notMatch((await attic.run('network', 'close')).stdout, advice);
-  t.match((await porch.run('network', 'join', (await attic.api.get('network')).code)).stdout, advice);
+  t.notMatch((await attic.run('house', 'close')).stdout, advice);
+  t.match((await porch.run('house', 'join', (await attic.api.get('network')).code)).stdout, advice);
   t.strictSame(await Promise.all(browsers.map(loginsOf)), ['none', 'none']);
 });
 

@@ -195,7 +195,7 @@ t.test('following survives a rename, a restart, a move, a backup and the trash',
     const cellar = await computer(t, 'cellar', undefined, { network: `${networkOf(t)}-other` });
     await cellar.peer.core.network.close({ newKey: false });
     const { code } = await cellar.peer.core.network.show();
-    t.match(await attic.run('network', 'join', code!, '--bring'), { code: 0 });
+    t.match(await attic.run('house', 'join', code!, '--bring'), { code: 0 });
     await save(folders.file, ['Moth']);
     t.same(...(await shows(cellar.api, 'Evening (follows): Moth')));
   };

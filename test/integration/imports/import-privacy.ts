@@ -107,7 +107,7 @@ t.test("opening the network leaves out the imports that name someone else's priv
   await attic.peer.core.network.close({ newKey: false });
   await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
   for (const name of ['Anna', 'Ben']) await runImport(attic.peer, name, mix(['Pier']));
-  t.match(await attic.run('network', 'open', '--profile', 'Anna'), { code: 0 });
+  t.match(await attic.run('house', 'open', '--profile', 'Anna'), { code: 0 });
   t.strictSame(await attic.peer.core.people((people) => people.imports.all().map(({ profile }) => profile)), ['anna']);
 });
 
@@ -138,12 +138,12 @@ const NOTHING = { total: 0, dismissed: 0, imports: 0 };
 for (const way of ['back', 'close'])
   t.test(`opening a house leaves out other people's imports and wishlists, and "${way}" returns them`, async (t) => {
     const { attic, dataOf } = await houseWithWishlists(t);
-    t.match((await attic.run('network', 'open', '--profile', 'Anna')).stdout, /Left out the imports.* of: Max\n/);
+    t.match((await attic.run('house', 'open', '--profile', 'Anna')).stdout, /Left out the imports.* of: Max\n/);
     t.strictSame([await dataOf('Anna'), await dataOf('Max')], [EVERYTHING, NOTHING]);
     t.strictSame(await attic.peer.core.people(({ wishlist }) => wishlist.profiles()), ['anna']);
-    await attic.run('network', way);
+    await attic.run('house', way);
     t.strictSame([await dataOf('Anna'), await dataOf('Max')], [EVERYTHING, EVERYTHING]);
-    await attic.run('network', 'open', '--yes');
+    await attic.run('house', 'open', '--yes');
     t.strictSame(await dataOf('Max'), EVERYTHING);
   });
 

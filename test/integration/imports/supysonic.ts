@@ -94,7 +94,7 @@ t.test('playlists, stars, ratings, dates and untagged songs come over from supys
   const library = await (await peer.core.session()).catalog.library();
   const dated = [...library.songs].filter(({ addedSeconds }) => 1_000 * addedSeconds === rippedAt.getTime());
   t.equal(dated.length, rips.length);
-  const stars = await run('stars');
+  const stars = await run('likes');
   t.match(stars, /Alpha/);
   t.notMatch(stars, /Beta/, "another user's star stays behind");
   t.match(JSON.parse((await imported(PASSWORD)).stdout).summary, {

@@ -235,7 +235,7 @@ for (const where of ['in two homes', 'on two unsynced computers'])
       ids.push(await add(two, EVERYTHING.with(0, list('Seaside', 'Gull', 'Pier', 'Cliff', 'Dunes'))));
       if (areHomes) {
         const { code } = await one.peer.core.network.show();
-        t.match(await two.run('network', 'join', code!, '--bring', '--same', 'Anna'), { code: 0 });
+        t.match(await two.run('house', 'join', code!, '--bring', '--same', 'Anna'), { code: 0 });
       } else one = await computer(t, 'attic', one);
       await eventually(
         async () => (await one.api.get('imports')).map(({ added }: PastImportJson) => added.likes),
@@ -277,7 +277,7 @@ t.test("an import follows its person into a namesake's household, without its cl
   const id = await add(ours, EVERYTHING);
   await add(ours, [play(0)]);
   const { code } = await theirs.peer.core.network.show();
-  t.match(await ours.run('network', 'join', code!, '--bring'), { code: 0, stdout: /Anna-2/ });
+  t.match(await ours.run('house', 'join', code!, '--bring'), { code: 0, stdout: /Anna-2/ });
   t.strictSame(await dataOf(ours, profileNamed('Anna-2')), IMPORTED);
   await undo(ours, id);
   t.strictSame(await dataOf(ours, profileNamed('Anna-2')), { ...NOTHING, plays: 1 });

@@ -59,7 +59,7 @@ t.test('plays arrive while the importing computer is off, and after a rename and
   const theirs = await computer(t, 'hall', undefined, { network: `${networkOf(t)}-theirs` });
   for (const { peer } of [attic, theirs]) await peer.core.network.close({ newKey: false });
   const { code } = await theirs.peer.core.network.show();
-  t.match(await attic.run('network', 'join', code!, '--bring'), { code: 0 });
+  t.match(await attic.run('house', 'join', code!, '--bring'), { code: 0 });
   await buy(theirs, 'Cliff');
   t.strictSame(...(await eventually(() => countsOn(theirs, 'Annie'), { plays: 3, likes: 1 })));
   await settled(attic, theirs);

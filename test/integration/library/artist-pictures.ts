@@ -132,7 +132,7 @@ t.test('a copy shows and restores a picture that was added later, while its comp
   t.strictSame(await coversOn(attic.api), COVERS);
   t.strictSame(await bytesOf(app.send('getCoverArt', { id: `co-${COVERS[0]}` })), ADA);
   t.strictSame(await bytesOf(app.send('getCoverArt', { id: `co-${COVERS[1]}` })), BEN);
-  await restore(attic, '--machine', 'holder', '--to', to);
+  await restore(attic, '--computer', 'holder', '--to', to);
   t.strictSame(await readFile(join(to, 'Åda/artist.png')), ADA);
   t.equal(Object.keys(await hashesIn(to)).length, 4);
 

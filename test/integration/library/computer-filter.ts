@@ -65,7 +65,7 @@ t.test('filtered lists stay the same after copying, switching off and replacing 
   const newest = await computer(t, 'newest');
   await eventually(async () => (await newest.api.get('replacement'))?.name, 'fresh');
   await settled(desk.peer, hall.peer, newest.peer);
-  t.match(await newest.run('restore', '--machine', 'fresh', '--to', newest.music, '--original-names'), { code: 0 });
+  t.match(await newest.run('restore', '--computer', 'fresh', '--to', newest.music, '--original-names'), { code: 0 });
   await eventually(async () => (await newest.peer.core.session()).catalog.counts.ownSongs, 4);
   t.match(await newest.run('forget', 'fresh'), { code: 0 });
   await settled(desk.peer, hall.peer, newest.peer);

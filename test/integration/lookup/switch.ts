@@ -23,12 +23,12 @@ t.test('one switch controls the house', async (t) => {
   const other = await settledPeer(t, otherHome);
   await until('the computers have met', SOON_MS, async () => (await songsOf(other)).length, Boolean);
 
-  t.match((await attempt('network', 'set', 'lookup', 'yes')).stderr, /must be on or off/);
+  t.match((await attempt('house', 'set', 'lookup', 'yes')).stderr, /must be on or off/);
   for (const body of [{}, { copies: 3, lookup: true }])
     t.equal((await new Caller(peer, peer.core.token).ask('POST /api/network/set', { body })).status, 400);
   t.equal((await peer.core.status()).lookup, false);
 
-  t.match(await run('network', 'set', 'lookup', 'on'), /names to LRCLIB/);
+  t.match(await run('house', 'set', 'lookup', 'on'), /names to LRCLIB/);
   const [first, second] = peer.core.id < other.core.id ? [peer, other] : [other, peer];
   const worker = await clientOf(first);
   const successor = await clientOf(second);
@@ -60,6 +60,6 @@ t.test('one switch controls the house', async (t) => {
     await settledPeer(t, first === other ? otherHome : { data, music: join(data, '../music') }),
   );
   await soon('the switch survives a restart', () => restarted.isOn);
-  await run('network', 'set', 'lookup', 'off');
+  await run('house', 'set', 'lookup', 'off');
   await soon('both have stopped', () => !restarted.isOn && !successor.isOn);
 });

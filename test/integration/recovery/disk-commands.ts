@@ -65,11 +65,11 @@ t.test('forgetting a disk asks first if it has last copies', async (t) => {
   await laptop.peer.core.forget(attic.peer.core.id);
   await settled(laptop);
   const refused = { code: 1, stderr: /RED has the last copy of 1 song.*Forget it anyway/s };
-  t.match(await answering(laptop, 'n', 'storage', '--forget-disk', 'red'), refused, 'while it is connected');
+  t.match(await answering(laptop, 'n', 'backup-disk', 'forget', 'red'), refused, 'while it is connected');
   await rename(disk, `${disk} unplugged`);
-  t.match(await answering(laptop, 'n', 'storage', '--forget-disk', 'red'), refused, 'while it is unplugged');
-  t.match(await laptop.run('storage', '--forget-disk', 'blue'), { code: 4, stderr: /choose from: RED/ });
-  t.match(await answering(laptop, 'y', 'storage', '--forget-disk', 'RED'), { code: 0 });
+  t.match(await answering(laptop, 'n', 'backup-disk', 'forget', 'red'), refused, 'while it is unplugged');
+  t.match(await laptop.run('backup-disk', 'forget', 'blue'), { code: 4, stderr: /choose from: RED/ });
+  t.match(await answering(laptop, 'y', 'backup-disk', 'forget', 'RED'), { code: 0 });
   t.strictSame(await disksOf(laptop), []);
 });
 

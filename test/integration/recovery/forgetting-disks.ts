@@ -20,7 +20,7 @@ async function backUpTo(t: Test, disk: string) {
   await laptop.api.post('playlists', { profile: 'Cleo', name: 'Diary', songs: [] });
   const { id } = await laptop.api.post('storage/disks', { folder: disk, withData: true, beside: true });
   await settled(laptop);
-  const args = ['storage', '--forget-disk', id, '--data', laptop.data];
+  const args = ['backup-disk', 'forget', id, '--data', laptop.data];
   const forget = (input: string, ...more: string[]) => carryOut({ args: [...args, ...more], input, isTerminal: true });
   return { laptop, id, forget };
 }
@@ -30,11 +30,7 @@ t.test('leftover user data is named, and stays unless a person chooses to delete
   const { laptop, id, forget } = await backUpTo(t, disk);
   await laptop.run('storage', '--no-with-data');
   const before = await filesOn(disk);
-  for (const run of [
-    () => forget('\n'),
-    () => forget('y\n', '--yes'),
-    () => laptop.run('storage', '--forget-disk', id),
-  ]) {
+  for (const run of [() => forget('\n'), () => forget('y\n', '--yes'), () => laptop.run('backup-disk', 'forget', id)]) {
     const { stderr } = await run();
     t.match(stderr, /unencrypted playlists, likes and history \(Cleo\).*files were left alone/s);
     t.notMatch(stderr, /never restored|Another backup/);

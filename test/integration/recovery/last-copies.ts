@@ -96,7 +96,7 @@ t.test('deleting the files on a computer that has left is not a deletion, until 
   await eventually(async () => (await statusOf(laptop)).members.some(({ inSync }) => inSync), true);
   t.same([await titlesOn(hall), await restorable(hall)], [TITLES, []]);
 
-  t.match(await laptop.run('leave', '--cancel'), { code: 0 });
+  t.match(await laptop.run('retire', '--cancel'), { code: 0 });
   t.same(...(await eventually(async () => [await titlesOn(hall), await restorable(hall)], [[], TITLES])));
 });
 
@@ -140,7 +140,7 @@ for (const how of ['left', 'was forgotten']) {
 t.test('without --bring, last copies stay on disk, unshared and restorable', async (t) => {
   const { laptop, hall: before, originals } = await retiredLaptop(t);
   await laptop.peer.stop();
-  const joined = await before.run('network', 'join', partnersCode(t));
+  const joined = await before.run('house', 'join', partnersCode(t));
   t.match(joined, { code: 0, stdout: /Copies of 4 songs with no original file stay on this computer, unshared/ });
   let hall = await monthLater(t, before, { cacheBytes: 0 });
   t.match((await hall.run('status')).stdout, /4 songs from a previous house may exist only on this computer/);
@@ -178,7 +178,7 @@ t.test('before it changes networks, a computer hands its last copies to one that
   await laptop.peer.stop();
   const attic = await computer(t, 'attic');
   await eventually(async () => (await statusOf(attic)).copyOnly?.songs, 4);
-  t.match(await hall.run('network', 'join', partnersCode(t)), { code: 0, stderr: /Handing over .* 4 songs/ });
+  t.match(await hall.run('house', 'join', partnersCode(t)), { code: 0, stderr: /Handing over .* 4 songs/ });
   await restoresAll(t, attic, originals);
 });
 
@@ -211,6 +211,6 @@ t.test('after a music disk is replaced with an empty one, restore says how to ge
   t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 4, stderr: hint });
   const [, id = ''] = hint.exec((await attic.run('restore', '--deleted')).stdout) ?? [];
   await eventually(async () => (await statusOf(attic)).members.some(({ inSync }) => inSync), true);
-  t.match(await attic.run('restore', '--machine', id, '--to', attic.music), { code: 0 });
+  t.match(await attic.run('restore', '--computer', id, '--to', attic.music), { code: 0 });
   t.strictSame(await contentsOf(attic.music), originals);
 });

@@ -127,7 +127,7 @@ t.test("names reach another computer's copies, and put songs back where they wer
   await rename(join(second, 'diary'), join(second, 'journal'));
   const before = await both();
   await holds(t, join(hall.data, 'cache'), before);
-  await hall.run('restore', '--machine', 'attic', '--to', beside(hall, 'out'), '--original-names');
+  await hall.run('restore', '--computer', 'attic', '--to', beside(hall, 'out'), '--original-names');
   t.strictSame(await hashesIn(beside(hall, 'out')), before);
 
   await rename(join(second, 'journal'), beside(attic, 'bin 1'));
@@ -165,7 +165,7 @@ t.test('a computer without a copy only gets the names of files that are lost', a
   const den = await computer(t, 'den');
   await protectedSongs(den, 2);
   const restore = (...args: string[]) => den.run('restore', ...args, '--to', den.music, '--original-names');
-  t.match(await restore('--machine', 'attic'), { code: 1, stdout: /file names are not passed on/ });
+  t.match(await restore('--computer', 'attic'), { code: 1, stdout: /file names are not passed on/ });
   t.strictSame(await hashesIn(den.music), {});
 
   await rm(join(attic.music, 'old.flac'));
@@ -177,7 +177,7 @@ t.test('a computer without a copy only gets the names of files that are lost', a
   for (const { peer } of [hall, den])
     await eventually(async () => (await peer.core.session()).members.isOnline(attic.peer.core.id), false);
   t.match((await den.run('forget', 'attic')).stdout, /restore --computer/);
-  await restore('--machine', 'attic');
+  await restore('--computer', 'attic');
   t.strictSame(await hashesIn(den.music), files);
   await eventually(async () => (await den.peer.core.status()).copyOnly?.songs, 0);
   t.match(await den.run('forget', 'attic'), { code: 0, stdout: /back online\.\n$/ });

@@ -40,7 +40,10 @@ t.test('a computer whose music disk was replaced restores its own songs by name,
   const nas = await withNewDisk(t, old);
   t.strictSame(await trashOf(nas), [], 'an empty folder may be a disk that is not mounted');
   await eventually(async () => (await nas.peer.core.status()).members.map(({ inSync }) => inSync), [true]);
-  t.match(await nas.run('restore', '--machine', 'nas', '--to', nas.music), { code: 0, stdout: /Restored 1 of 1 song/ });
+  t.match(await nas.run('restore', '--computer', 'nas', '--to', nas.music), {
+    code: 0,
+    stdout: /Restored 1 of 1 song/,
+  });
   t.strictSame(await hashesIn(nas.music), { [RESTORED]: before['String.flac'] });
 
   await hall.peer.stop();
@@ -79,7 +82,7 @@ t.test("after a reinstall under the same name, the name restores only the old co
   await protectedSongs(hall, 2);
   await protectedSongs(laptop, 2);
   const to = join(dirname(laptop.music), 'out');
-  t.match(await laptop.run('restore', '--machine', 'laptop', '--to', to), { code: 0 });
+  t.match(await laptop.run('restore', '--computer', 'laptop', '--to', to), { code: 0 });
   t.strictSame(await hashesIn(to), { [RESTORED]: before['String.flac'] });
 });
 

@@ -136,7 +136,7 @@ t.test('the source of an unfinished restore and a dismissal both survive a resta
   await rename(from, drawer);
   fresh = await computer(t, 'fresh', fresh);
   t.strictSame(await disksOf(fresh), []);
-  t.match((await fresh.run('storage', '--forget-disk', 'RED', '--yes')).stderr, 'RED has the last copy of 1 song');
+  t.match((await fresh.run('backup-disk', 'forget', 'RED', '--yes')).stderr, 'RED has the last copy of 1 song');
   await rename(drawer, from);
   t.match(await disksOf(fresh), [{ missing: { songs: 1 }, offered: false }]);
 });
@@ -155,7 +155,7 @@ t.test("after a rebuild from the older of two disks, the other's newer playlist 
   await fresh.run('restore', '--from', drawer, '--to', fresh.music, '--with-data');
   await saveData(fresh, newer);
   t.match(await disksOf(fresh), [{ name: 'BLUE', missing: { ...NOTHING, playlists: 1 } }, { offered: false }]);
-  t.match((await fresh.run('storage', '--forget-disk', 'BLUE')).stderr, 'BLUE has 1 playlist that this library lacks');
+  t.match((await fresh.run('backup-disk', 'forget', 'BLUE')).stderr, 'BLUE has 1 playlist that this library lacks');
   await saveData(fresh, newer);
   await fresh.api.post(`playlists/${(await fresh.api.get('playlists'))[0].id}/delete`, {});
   await followStatus(fresh);

@@ -161,7 +161,7 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
   const to = beside(hall, 'out');
   await mkdir(join(to, 'Windlass Club', 'Updraft'), { recursive: true });
   await writeFile(join(to, 'Windlass Club', 'Updraft', '01 String.flac'), 'mine');
-  t.match(await hall.run('restore', '--machine', 'nas', '--to', to), { code: 0, stdout: /Restored 9 of 9 songs/ });
+  t.match(await hall.run('restore', '--computer', 'nas', '--to', to), { code: 0, stdout: /Restored 9 of 9 songs/ });
   const restored = await hashesIn(to);
   const audio = (hashes: Record<string, string>): string[] =>
     Object.entries(hashes)
@@ -177,7 +177,7 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
 
   await rm(join(to, 'Windlass Club', 'Updraft', '02 Gust.flac'));
   t.match(
-    (await hall.run('restore', '--machine', 'nas', '--to', to)).stdout,
+    (await hall.run('restore', '--computer', 'nas', '--to', to)).stdout,
     /9 of 9 songs .* \(8 were already there\)/,
   );
   t.strictSame(await hashesIn(to), restored, 'a second run only adds what is missing');
@@ -201,20 +201,20 @@ t.test('a computer that is only known through another can be named, and songs wi
     async () => (await laptop.run('safe', 'nas')).stdout.split('\n')[0]?.split(' (')[0],
     'Without nas, 4 songs would be lost',
   );
-  const { code, stdout } = await laptop.run('restore', '--machine', 'nas', '--to', laptop.music);
+  const { code, stdout } = await laptop.run('restore', '--computer', 'nas', '--to', laptop.music);
   t.equal(code, 1);
   t.match(stdout, /Restored 0 of 4 songs.*no copy was found:\n {2}Windlass Club.Updraft.01 String.flac/s);
   t.strictSame(await hashesIn(laptop.music), {});
-  t.match(await laptop.run('restore', '--machine', 'cellar', '--to', laptop.music), {
+  t.match(await laptop.run('restore', '--computer', 'cellar', '--to', laptop.music), {
     code: 4,
     stderr: /choose from: .*nas/,
   });
   await writeFile(beside(laptop, 'file'), '');
-  t.match(await laptop.run('restore', '--machine', 'nas', '--to', beside(laptop, 'file')), {
+  t.match(await laptop.run('restore', '--computer', 'nas', '--to', beside(laptop, 'file')), {
     code: 2,
     stderr: /not a folder/,
   });
-  t.match(await laptop.run('restore', '--machine', 'nas'), { code: 2, stderr: /--to DIR/ });
+  t.match(await laptop.run('restore', '--computer', 'nas'), { code: 2, stderr: /--to DIR/ });
 });
 
 t.test(
@@ -262,13 +262,13 @@ t.test("a cancelled restore leaves no partial file, and another computer's tags 
   });
   await hall.api.post('restore', { machine: nas.peer.core.id, to });
   await eventually(async () => isReading, true);
-  t.match(await hall.run('restore', '--machine', 'nas', '--to', to), { code: 1, stderr: /is still running/ });
+  t.match(await hall.run('restore', '--computer', 'nas', '--to', to), { code: 1, stderr: /is still running/ });
   t.match(await hall.run('restore', '--cancel'), { code: 0, stdout: 'Cancelled the restore.' });
   t.strictSame(await hashesIn(to), {});
   restore();
 
   t.match(
-    (await hall.run('restore', '--machine', 'nas', '--to', to)).stdout,
+    (await hall.run('restore', '--computer', 'nas', '--to', to)).stdout,
     /tags of another computer's file.*\n {2}A.B.Ours.flac/,
   );
   t.ok(theirs.equals(await readFile(join(to, 'A', 'B', 'Ours.flac'))));

@@ -41,7 +41,7 @@ async function retaggedSong(t: Test) {
 t.test('a song is restored with its earlier tags if its computer is lost before the new ones are copied', async (t) => {
   const { laptop, nas, restoreOn } = await retaggedSong(t);
   await laptop.peer.stop();
-  await restoreOn(nas, '--machine', 'laptop');
+  await restoreOn(nas, '--computer', 'laptop');
   await eventually(async () => (await nas.run('forget', 'laptop')).code, 0);
   const titles = async (): Promise<string[]> => (await songsOf(nas.peer)).map(({ title }) => title);
   t.strictSame(...(await eventually(titles, ['Rian'])), 'it stays in the library when its computer is forgotten');
@@ -52,15 +52,15 @@ t.test('a song is restored with its earlier tags if its computer is lost before 
 t.test('it is also restored after a restart', async (t) => {
   const { laptop, nas, restoreOn } = await retaggedSong(t);
   for (const { peer } of [nas, laptop]) await peer.stop();
-  await restoreOn(await computer(t, 'nas', nas), '--machine', 'laptop');
+  await restoreOn(await computer(t, 'nas', nas), '--computer', 'laptop');
 });
 
 t.test('it is also restored after its disk has died, and after a change of networks', async (t) => {
   const { laptop, nas, restoreOn } = await retaggedSong(t);
   await rename(laptop.music, `${laptop.music}-unplugged`);
   await laptop.api.post('folders/rescan', {});
-  await restoreOn(nas, '--machine', 'laptop');
-  await nas.run('network', 'join', codeOf(closeNetwork(`${networkOf(t)}-next`)));
+  await restoreOn(nas, '--computer', 'laptop');
+  await nas.run('house', 'join', codeOf(closeNetwork(`${networkOf(t)}-next`)));
   await restoreOn(nas, '--copy-only');
 });
 
@@ -68,7 +68,7 @@ t.test('its copy can be downloaded on the computer whose disk has died', async (
   const { laptop, nas, background } = await retaggedSong(t);
   await rename(laptop.music, `${laptop.music}-unplugged`);
   await laptop.api.post('folders/rescan', {});
-  await eventually(async () => (await nas.run('restore', '--machine', 'laptop', '--to', nas.music)).code, 0);
+  await eventually(async () => (await nas.run('restore', '--computer', 'laptop', '--to', nas.music)).code, 0);
   background.release('copies');
   await protectedSongs(laptop, 1);
   await nas.peer.stop();
@@ -76,7 +76,7 @@ t.test('its copy can be downloaded on the computer whose disk has died', async (
   t.strictSame([hex(sha256(bytes))], Object.values(await hashesIn(nas.music)));
 });
 
-t.test('leave says that the last copies of deleted songs are not handed over', async (t) => {
+t.test('retire says that the last copies of deleted songs are not handed over', async (t) => {
   const folders = await home(t);
   const rain = await writeSong(folders, 'Rain');
   await writeSong(folders, 'Snow');
@@ -85,13 +85,13 @@ t.test('leave says that the last copies of deleted songs are not handed over', a
   await protectedSongs(nas, 2);
   await rm(rain);
   await eventually(async () => (await nas.peer.core.status()).trash?.onlyHere, 1);
-  t.match(await nas.run('leave'), {
+  t.match(await nas.run('retire'), {
     code: 0,
     stdout: /Not handed over: the last copies of 1 deleted song.*\nEverything else/,
   });
 });
 
-t.test('leave does not say that it is safe while the disk for copies is disconnected', async (t) => {
+t.test('retire does not say that it is safe while the disk for copies is disconnected', async (t) => {
   const folders = await home(t);
   await writeSong(folders, 'Rain');
   await computer(t, 'laptop', folders);
@@ -104,5 +104,5 @@ t.test('leave does not say that it is safe while the disk for copies is disconne
   await rename(usb, `${usb}-unplugged`);
   const nas = await computer(t, 'nas', first);
   t.match(await nas.run('safe', 'nas'), { code: 1, stdout: /disconnected/ });
-  t.match(await nas.run('leave'), { code: 1, stdout: /disconnected, and may have the last copies/ });
+  t.match(await nas.run('retire'), { code: 1, stdout: /disconnected, and may have the last copies/ });
 });

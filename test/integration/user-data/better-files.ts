@@ -119,7 +119,7 @@ t.test('user data waits for better files that arrive after the old ones have gon
     (await quickly(...args, '--data', homes[1].data, '--profile', 'Anna')).stdout;
   t.match(await command('playlist', 'show', 'Marsh'), /\(missing\) Heron +Ida Marsh/);
   t.match(await command('playlist', 'export', 'Marsh'), '#EXTINF:2,Ida Marsh - Heron\n#EXTALB:Reeds');
-  t.match(await command('stars'), /\(missing\) Heron/);
+  t.match(await command('likes'), /\(missing\) Heron/);
 
   const app = await MusicApp.of(peers[1]);
   const [live] = await other.album(CONCERT.album, 3);

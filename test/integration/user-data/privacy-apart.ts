@@ -51,7 +51,7 @@ t.test('a restriction beats a busier computer, moves to another household, and c
   await busy.peer.core.network.close({ newKey: false });
   const partner = await privateHouse(t, { Nora: 'owner' });
   const code = (await partner.core.network.show()).code as string;
-  t.match(await busy.run('network', 'join', code, '--bring', '--yes'), { code: 0 });
+  t.match(await busy.run('house', 'join', code, '--bring', '--yes'), { code: 0 });
   t.strictSame(await settingsOn(busy), PRIVATE);
   await choose(busy, 'visible');
   t.strictSame(await settingsOn(busy), ['anna visible false', PRIVATE[1]]);

@@ -36,18 +36,18 @@ async function house(t: Test) {
   return { attic, desk, laptop, retire };
 }
 
-t.test('leave passes password resets to the computer that is named, and to no other', async (t) => {
+t.test('retire passes password resets to the computer that is named, and to no other', async (t) => {
   const { attic, desk, laptop, retire } = await house(t);
-  t.match(await attic.run('leave', '--successor', 'attic'), { code: 2, stderr: /that is staying/ });
-  t.match(await attic.run('leave', '--successor', 'nowhere'), { code: 4 });
+  t.match(await attic.run('retire', '--successor', 'attic'), { code: 2, stderr: /that is staying/ });
+  t.match(await attic.run('retire', '--successor', 'nowhere'), { code: 4 });
   t.notOk((await attic.peer.core.status()).peer.leaving);
-  t.match(await attic.run('leave'), { code: 0, stderr: /password for Anna\. .*--successor NAME/ });
-  t.match(await attic.run('leave', '--successor', 'laptop'), { code: 0 });
+  t.match(await attic.run('retire'), { code: 0, stderr: /password for Anna\. .*--successor NAME/ });
+  t.match(await attic.run('retire', '--successor', 'laptop'), { code: 0 });
   t.strictSame(await resetters(attic), ['laptop', 'laptop']);
-  await attic.run('leave', '--cancel');
+  await attic.run('retire', '--cancel');
   t.strictSame(await resetters(attic), ['attic', 'laptop']);
 
-  const answered = await carryOut({ args: ['leave', '--data', attic.data], input: 'desk\n', isTerminal: true });
+  const answered = await carryOut({ args: ['retire', '--data', attic.data], input: 'desk\n', isTerminal: true });
   t.match(answered, { code: 0, stdout: /desk can reset the password for Anna/ });
   for (const one of [desk, laptop]) await eventually(() => resetters(one), ['desk', 'laptop']);
   await retire();
@@ -79,7 +79,7 @@ t.test('a new network keeps private data, and needs no forgotten password', asyn
     playlists.create(profiles.named('Anna'), { name: 'Diary', visibility: 'private' }),
   );
   await retire();
-  t.match(await desk.run('network', 'join', '--bring', `a new passphrase for ${networkOf(t)}`), { code: 0 });
+  t.match(await desk.run('house', 'join', '--bring', `a new passphrase for ${networkOf(t)}`), { code: 0 });
   t.match(await typing(desk, NEW_PASSWORD, 'user', 'add', 'Anna', '--owner'), { code: 0 });
   const kept = await core.people(({ playlists }) =>
     playlists.all().map(({ owner, name, visibility }) => [owner, name, visibility]),

@@ -76,7 +76,7 @@ t.test('three albums on two computers', async (t) => {
     t.same(await albums('recent'), [STANDARD.album]);
     const top = (await app.ask('getTopSongs', { artist: STANDARD.artist })).topSongs.song;
     t.same([top[0].title, top.length], ['String', ALL_TITLES.length]);
-    t.match(await command('unstar', best['String'] as string), 'Unliked Windlass Club - String');
+    t.match(await command('unlike', best['String'] as string), 'Unliked Windlass Club - String');
     t.same(...(await eventually(liked, [])));
   });
 

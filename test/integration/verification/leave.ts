@@ -1,4 +1,4 @@
-// `leave` only says that it is safe once the files that will be left have been read.
+// `retire` only says that it is safe once the files that will be left have been read.
 import { readFile, rm } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { BackgroundControl } from '../../fixtures/background.ts';
@@ -15,7 +15,7 @@ async function laptopWith(t: Test, titles: readonly string[]): Promise<Computer>
   return computer(t, 'laptop', folders);
 }
 
-const leave = ({ data }: Computer): ReturnType<typeof run> => run('leave', '--data', data);
+const leave = ({ data }: Computer): ReturnType<typeof run> => run('retire', '--data', data);
 
 t.test('damaged copies are replaced before it is safe to leave, and every song can be restored', async (t) => {
   const laptop = await laptopWith(t, ['A', 'B', 'C', 'D', 'E']);
@@ -49,7 +49,7 @@ t.test('damaged copies are replaced before it is safe to leave, and every song c
   await nas.peer.stop();
   const restarted = await computer(t, 'nas', nas);
   const { music: to } = await home(t);
-  t.match(await restarted.run('restore', '--machine', 'laptop', '--to', to), { code: 0 });
+  t.match(await restarted.run('restore', '--computer', 'laptop', '--to', to), { code: 0 });
   t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(await hashesIn(laptop.music)).sort());
 });
 

@@ -145,7 +145,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     await goTo(otherHost, 'friend', '10.7.0.10');
     const friend = await start(otherHost, 'friend', 'friend');
     await addPlaylist(friend, 'Not yours');
-    t.equal((await command(friend, ['network', 'trust'])).code, 0);
+    t.equal((await command(friend, ['house', 'trust'])).code, 0);
     const hasName = (peer: Peer, name: string) =>
       until(
         `${peer.name} is ${name}`,
@@ -168,7 +168,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     t.strictSame((await status(friend)).members, [], 'the laptop keeps to itself');
     t.ok((await status(laptop)).network.away, "and doesn't take the friend's word for the LAN");
 
-    t.equal((await command(laptop, ['network', 'trust'])).code, 0);
+    t.equal((await command(laptop, ['house', 'trust'])).code, 0);
     await friend.process.event('apart', PATIENCE_MS);
     await hasName(laptop, 'spotify-peer-2.local');
     await sleep(VISIT_MS);
@@ -184,7 +184,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
       name: 'events',
     });
     await events.line((line) => line.startsWith('retry:'), { what: 'event stream', timeoutMs: PATIENCE_MS });
-    t.equal((await command(laptop, ['network', 'untrust'])).code, 0);
+    t.equal((await command(laptop, ['house', 'untrust'])).code, 0);
     await until('untrust ends running responses', PATIENCE_MS, () => events.ended, Boolean);
     t.equal((await curl(otherHost, 'http://10.7.0.20:7700/api/playlists')).status, 403);
     await friend.process.kill('SIGKILL');
@@ -227,7 +227,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     await homeRouter.run('ip', ['link', 'set', 'eth0', 'address', '3c:a6:2f:00:00:01']);
     await Promise.all([goTo(desktopHost, 'home', '192.168.1.10'), goTo(laptopHost, 'home', '192.168.1.21')]);
     await Promise.all([becomes(desktop, 'away'), becomes(laptop, 'away')]);
-    await command(laptop, ['network', 'trust']);
+    await command(laptop, ['house', 'trust']);
     await becomes(desktop, 'home');
     t.equal((await curl(homeRouter, 'http://192.168.1.10:7700/api/playlists')).status, 200);
   });
@@ -247,7 +247,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
 
     await goTo(otherHost, 'renewed', '192.168.178.40');
     const newcomer = await start(otherHost, 'newcomer', 'newcomer');
-    await command(newcomer, ['network', 'trust']);
+    await command(newcomer, ['house', 'trust']);
     await sleep(VISIT_MS);
     t.equal(
       (await curl(newRouter, 'http://192.168.178.31:7700/api/playlists')).status,
@@ -255,7 +255,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
       "an unknown computer's confirmation doesn't count",
     );
 
-    t.match((await command(desktop, ['network', 'trust'])).stdout, 'Trusted 192.168.178.0/24 on eth0');
+    t.match((await command(desktop, ['house', 'trust'])).stdout, 'Trusted 192.168.178.0/24 on eth0');
     await becomes(laptop, 'home');
     t.equal((await curl(newRouter, 'http://192.168.178.31:7700/api/playlists')).status, 200);
     await syncs(newcomer, SECRET);

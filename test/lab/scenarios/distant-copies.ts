@@ -64,7 +64,7 @@ t.test('copies between two homes', options, async (t) => {
     }
     await run(owner, ['folders', 'rescan']);
     await hasCopies(spare, SONGS);
-    await run(owner, ['network', 'set', 'copies', '4']);
+    await run(owner, ['house', 'set', 'copies', '4']);
     await sleep(SOON_MS);
   });
   t.equal(unasked, 0, 'new songs are copied at home only, even if the target asks for more computers');

@@ -191,7 +191,7 @@ t.test(
         await lab.partition([here], [there, third]);
         await lab.address(here, '10.98.0.5/24');
         t.equal(idsOf(await examine(own))[0], 'untrusted-lan', 'a LAN is untrusted until its owner says otherwise');
-        await command(own, ['network', 'trust']);
+        await command(own, ['house', 'trust']);
       },
       async () => {
         await lab.heal();

@@ -88,5 +88,5 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
   await goTo('home', '192.168.1.22');
   await sees('address', true);
   t.equal(await statusFor(home, '192.168.1.22'), 200, 'without UPnP, a known computer recognises it');
-  t.match(await run(['network', 'trust']), "can't identify the router of 192.168.1.0/24");
+  t.match(await run(['house', 'trust']), "can't identify the router of 192.168.1.0/24");
 });

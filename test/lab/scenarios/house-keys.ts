@@ -41,9 +41,9 @@ t.test(
     const [first, second, old] = apis;
 
     const say = async (t: Test, peer: Peer, ...words: string[]): Promise<string> => {
-      const { code, stdout, stderr } = await command(peer, ['network', ...words]);
+      const { code, stdout, stderr } = await command(peer, ['house', ...words]);
       t.equal(code, 0, stderr);
-      t.comment(`network ${words[0]} on ${peer.name}:\n${stdout}`);
+      t.comment(`house ${words[0]} on ${peer.name}:\n${stdout}`);
       return stdout;
     };
     /** The machine is left behind by the first one, and says where that one is. */

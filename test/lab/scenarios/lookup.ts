@@ -61,7 +61,7 @@ async function lyricsOn(peer: Peer, song: Song): Promise<string | undefined> {
 }
 
 async function setLookup(peer: Peer, value: 'on' | 'off'): Promise<void> {
-  const { code, stderr } = await command(peer, ['network', 'set', 'lookup', value]);
+  const { code, stderr } = await command(peer, ['house', 'set', 'lookup', value]);
   assert.equal(code, 0, stderr);
 }
 

@@ -66,7 +66,7 @@ for (const [proxy, configure] of Object.entries(PROXIES)) {
     const { value: refused } = await until(`${proxy} answers`, PATIENCE_MS, ping, ({ status }) => status === 200);
     t.match(refused.body, "can't be used from the internet", 'the open network refuses clients that the proxy reports');
 
-    await command(open, ['network', 'close', '--json']);
+    await command(open, ['house', 'close', '--json']);
     await open.process.kill('SIGTERM');
     const peer = await startPeer(server, { folders: [musicFolder(server)], args: ['--advertise', NAME] });
     const owner = (await Api.open(server)).asOwner(readFileSync(join(peer.data, 'token'), 'utf8').trim());

@@ -57,7 +57,7 @@ t.test(
       () => status(fresh),
       ({ copies }) => copies?.songs[2] === SONGS,
     );
-    const restoring = command(fresh, ['restore', '--machine', wiped.name, '--to', musicFolder(wiped)], PATIENCE_MS);
+    const restoring = command(fresh, ['restore', '--computer', wiped.name, '--to', musicFolder(wiped)], PATIENCE_MS);
     const progress = (): Promise<RestoreJson | null> => freshApi.get('/api/restore');
     await until('the restore has begun', PATIENCE_MS, progress, (now) => (now?.restored ?? 0) > 10);
     await third.process.kill('SIGKILL');

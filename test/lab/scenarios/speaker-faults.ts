@@ -82,7 +82,7 @@ t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) =
     'and on a LAN that is no longer trusted, speakers stop and are not listed',
     { timeout: TEST_MS },
     async (t) => {
-      for (const peer of house.peers) t.equal((await command(peer, ['network', 'untrust'])).code, 0);
+      for (const peer of house.peers) t.equal((await command(peer, ['house', 'untrust'])).code, 0);
       await healthy.queueBecomes('the music has stopped', ({ playing }) => !playing);
       const listed = (): Promise<unknown[]> => Promise.all([faulty.device(), healthy.device()]);
       await until('none is listed', PATIENCE_MS, listed, (devices) => !devices.some(Boolean));

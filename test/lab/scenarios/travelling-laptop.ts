@@ -55,11 +55,11 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
   const [attic, hall, portable, phone] = home.hosts as [Host, Host, Host, Host];
 
   const atHome: [Peer, Peer] = await Promise.all([start(attic), start(hall)]);
-  await run(atHome[0], ['network', 'close', '--passphrase', ...PASSPHRASE]);
-  await run(atHome[1], ['network', 'join', ...PASSPHRASE]);
+  await run(atHome[0], ['house', 'close', '--passphrase', ...PASSPHRASE]);
+  await run(atHome[1], ['house', 'join', ...PASSPHRASE]);
   await holdersAmong(atHome, PATIENCE_MS);
   let laptop = await start(portable);
-  await run(laptop, ['network', 'join', ...PASSPHRASE]);
+  await run(laptop, ['house', 'join', ...PASSPHRASE]);
   await meet([...atHome, laptop], PATIENCE_MS);
 
   /** Waits until the laptop and both home computers see each other online at these addresses. @returns milliseconds */

@@ -63,7 +63,7 @@ const beatsPass = (peers: readonly Api[]): Promise<unknown> =>
   );
 
 const show = async (t: Test, peer: Peer): Promise<string> => {
-  const { stdout, code } = await command(peer, ['network', 'show']);
+  const { stdout, code } = await command(peer, ['house', 'show']);
   t.equal(code, 0);
   return stdout;
 };
@@ -119,9 +119,9 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     const [, second] = peers as [Peer, Peer];
     const text = await show(t, second);
     const [, id8] = /house join ([0-9a-f]{8}) --alone\n/.exec(text) ?? [];
-    t.equal(id8, rightId.slice(0, 8), `network show says how: ${text}`);
+    t.equal(id8, rightId.slice(0, 8), `house show says how: ${text}`);
     const began = performance.now();
-    const joined = await command(second, ['network', 'join', id8 as string]);
+    const joined = await command(second, ['house', 'join', id8 as string]);
     t.equal(joined.code, 0, `${joined.stdout}${joined.stderr}`);
     t.comment(`it answers:\n${joined.stdout}`);
     await sameDigest(all, PATIENCE_MS);
@@ -133,7 +133,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     t.same([...(view.stars['ana'] ?? [])].sort(), [leftMade.star, rightMade.star].sort(), 'and both stars');
     t.same(await Promise.all(all.map(async (api) => (await api.songs()).length)), [8, 8, 8, 8], 'and the songs of all');
     t.equal(new Set(await Promise.all(all.map(idOf))).size, 1, 'and all say one network id');
-    t.notMatch(await show(t, second), 'another house', 'network show tells of no other any more');
+    t.notMatch(await show(t, second), 'another house', 'house show tells of no other any more');
   });
 
   if (isLong) {

@@ -1,7 +1,7 @@
-// Which computer a piece of advice is for, and how it names the program and spells the command there.
+// Which computer a piece of advice is for, and how it names the program there.
 import t from 'tap';
 import { dataOption } from '../../../bin/invocation.ts';
-import { runOnComputer, spelledFor } from '../../../bin/output/advice.ts';
+import { runOnComputer } from '../../../bin/output/advice.ts';
 import { trustedNetworksLines } from '../../../bin/output/exposure.ts';
 import { plainProgram, setAdvisedDataFolder } from '../../../bin/program.ts';
 import { completeAdvice, redirectAdvice, runOn } from '../../../lib/system/command.ts';
@@ -44,21 +44,15 @@ t.test('advice about a peer that answered in place of this one is for its comput
   t.equal(completeAdvice(redirected, HERE), redirected);
 });
 
-t.test('only this computer gets --data, and only a known older one an earlier spelling', async (t) => {
+t.test('only this computer gets --data', async (t) => {
   setAdvisedDataFolder('/srv/second');
   t.teardown(() => setAdvisedDataFolder(undefined));
   const peer = { id: 'a', name: 'desk' };
   const namesake = { id: 'b', name: 'desk' };
-  const adviceFor = (version?: string | null): string =>
-    runOnComputer(namesake, { peer, members: [{ ...namesake, version }] }, 'retire');
 
   const data = dataOption('/srv/second', process.platform);
   t.equal(runOnComputer(peer, { peer, members: [] }, 'retire'), `run: ${plainProgram} ${data} retire`);
-  for (const version of [undefined, null, '0.8.0', '0.10.1'])
-    t.equal(adviceFor(version), 'run this on desk: spotify-peer retire');
-  for (const version of ['0.7.0', '0.1/0.2']) t.equal(adviceFor(version), 'run this on desk: spotify-peer leave');
-  t.equal(spelledFor([{ version: '0.9.0' }, { version: '0.7.0' }], 'house open'), 'network open');
-  t.equal(spelledFor([{ version: '0.7.0' }], 'backup-disk add DIR --with-data'), 'storage --with-data');
+  t.equal(runOnComputer(namesake, { peer, members: [namesake] }, 'retire'), 'run this on desk: spotify-peer retire');
 });
 
 t.test('the trusted networks are listed, and no others', async (t) => {

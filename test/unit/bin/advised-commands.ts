@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { type Command, CommanderError } from 'commander';
 import t from 'tap';
 import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
-import { EARLIER_SPELLINGS } from '../../../bin/output/advice.ts';
 import { advisedCommands, UNKNOWN } from '../../fixtures/advised-commands.ts';
 
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
@@ -50,7 +49,7 @@ function parse(words: readonly string[]): Command | undefined {
   return reached;
 }
 
-/** The words that help doesn't list: aliases, hidden commands and options, and an option's second name. */
+/** The words that help doesn't list: hidden commands and options. */
 function unlistedWords(reached: Command, words: readonly string[]): string[] {
   const path: Command[] = [];
   for (let command: Command | null = reached; command; command = command.parent) path.unshift(command);
@@ -60,19 +59,19 @@ function unlistedWords(reached: Command, words: readonly string[]): string[] {
   return [
     ...path.slice(1).flatMap((command, i) => {
       const isHidden = !help.visibleCommands(path[i]!).includes(command);
-      return isHidden || command.aliases().includes(commandWords[i] ?? '') ? [commandWords[i] ?? ''] : [];
+      return isHidden ? [commandWords[i] ?? ''] : [];
     }),
     ...words.filter((word) => word.startsWith('--') && !listed.some((term) => term.split(/,? /).includes(word))),
   ];
 }
 
 /** What is wrong with a command's arguments, if anything. */
-function faultOf(args: string, { isForOlder = false } = {}): string | undefined {
+function faultOf(args: string): string | undefined {
   const words = args.match(/(?:'[^']*'|\S)+/g) ?? [];
   try {
     const reached = parse(words);
     if (!reached) return 'names no command';
-    const unlisted = isForOlder ? [] : unlistedWords(reached, words);
+    const unlisted = unlistedWords(reached, words);
     return unlisted.length > 0 ? `help doesn't list ${unlisted.join(' ')}` : undefined;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
@@ -105,17 +104,9 @@ t.test("no advice for another computer, and no module's constant, is made from `
   t.strictSame(pathsWith(/^(?:export )?const \w+ =\s+(?:['"].*\+\s+)*`.*\$\{program\}/m), [], 'use a function');
 });
 
-t.test('the spellings for older computers parse too', async (t) => {
-  for (const [current, earlier] of EARLIER_SPELLINGS) {
-    t.equal(faultOf(current), undefined, current);
-    t.equal(faultOf(earlier, { isForOlder: true }), undefined, earlier);
-  }
-});
-
 t.test('wrong commands are noticed', async (t) => {
   const wrong = ['', UNKNOWN, 'hose close', 'house shut', 'house close --now', 'user add', 'service run'];
-  const unlisted = ['network show', 'leave', 'stars', 'restore --machine NAME', 'storage --forget-disk NAME'];
-  for (const args of [...wrong, ...unlisted]) t.ok(faultOf(args), args);
+  for (const args of wrong) t.ok(faultOf(args), args);
 });
 
 t.test('commands are found however their text is put together', async (t) => {

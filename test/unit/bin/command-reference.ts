@@ -51,11 +51,6 @@ function index(): string {
   return [...groups].map((group) => `- **${group}** ${linksIn(group).join(', ')}`).join('\n');
 }
 
-const aliasRows = (): string =>
-  root.commands
-    .flatMap((command) => command.aliases().map((alias) => `| \`${command.name()}\` | \`${alias}\` |`))
-    .join('\n');
-
 const INTRODUCTION = `# Command reference
 
 <!-- Generated from --help. To update this page, run: npm run docs:commands -->
@@ -78,18 +73,6 @@ These work with the commands that have them in their usage line:
 | Option | Effect |
 |---|---|
 ${rowsOf(SHARED)}
-
-## Other spellings
-
-The spellings on the right keep working, with their own defaults, JSON and exit codes. A computer with an older release may only know those.
-
-| Command | Also accepted |
-|---|---|
-| \`backup-disk\` | \`storage\` |
-| \`backup-disk add DIR\` | \`storage --full-copy --folder DIR\`, which only includes playlists, likes and history if you agree or add \`--with-data\` |
-| \`backup-disk forget NAME\` | \`storage --forget-disk NAME\` |
-| \`--computer\`, in \`restore\` and \`monitor\` | \`--machine\` |
-${aliasRows()}
 
 ## Exit codes
 

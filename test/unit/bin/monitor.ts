@@ -245,13 +245,13 @@ t.test('messages are chosen by machine, place and kind', async (t) => {
     listener(filterOf(options, names())).hear(datagram(bytes)) !== undefined;
   for (const options of [
     {},
-    { machine: ['Kitchen'] },
-    { machine: ['aaaa'] },
-    { machine: ['10.99.0.1'] },
+    { computer: ['Kitchen'] },
+    { computer: ['aaaa'] },
+    { computer: ['10.99.0.1'] },
     { in: ['members'], kind: ['pulse', 'beat'] },
   ])
     t.ok(shows(options), JSON.stringify(options));
-  for (const options of [{ machine: ['study'] }, { in: ['names'] }, { in: ['members'], kind: ['pulse'] }])
+  for (const options of [{ computer: ['study'] }, { in: ['names'] }, { in: ['members'], kind: ['pulse'] }])
     t.notOk(shows(options), JSON.stringify(options));
   t.throws(() => filterOf({ kind: ['beet'] }, names()), {
     code: 'BAD_USAGE',
@@ -268,7 +268,7 @@ t.test('messages are chosen by machine, place and kind', async (t) => {
   };
   const response = encode({ type: 'response', answers: [record] });
   const finds = (machine: string): boolean =>
-    listener(filterOf({ machine: [machine] }, names())).hear(datagram(response, 0, 'names')) !== undefined;
+    listener(filterOf({ computer: [machine] }, names())).hear(datagram(response, 0, 'names')) !== undefined;
   t.same([finds('kitchen'), finds('study')], [true, false], 'mDNS names machines in its text');
 });
 

@@ -16,7 +16,7 @@ t.test('text wraps at spaces, and lines up after its label or bullet', async (t)
 t.test('links and commands are never broken', async (t) => {
   for (const whole of [
     'http://127.0.0.1:7700/login?token=secret',
-    `${program} network close`,
+    `${program} house close`,
     "spotify-peer playlist add 'Mr. Blue (live)' 'Anna'\\''s mix; part 2'",
     'npm install && npm start -- --network-key -',
     'sudo ufw allow 7700 && sudo ufw allow 17784',

@@ -11,7 +11,7 @@ const OTHER = contentId<PeerId>('other');
 interface Situation {
   readonly laptopKnowsOther?: boolean;
   readonly otherKnowsLaptop?: boolean;
-  /** Whether a person has run `network trust` on the other computer. */
+  /** Whether a person has run `house trust` on the other computer. */
   readonly isConfirmed?: boolean;
   /** The changes to each computer's LAN since its first start. Default: the router. */
   readonly laptop?: Partial<World>;

@@ -98,7 +98,7 @@ async function bring(
   return transfers.map(({ from, to }) => `${whoIs(from)} is "${to.name}" there.`).join(' ');
 }
 
-/** A restore or a move may be stricter than the model demands, and `network open` then leaves more out. */
+/** A restore or a move may be stricter than the model demands, and `house open` then leaves more out. */
 async function learnPrivacy({ house, model }: World, computer: string): Promise<void> {
   const client = house.client(computer);
   for (const profile of model.householdOf(computer).profiles) {

@@ -21,7 +21,7 @@ export async function powerCut(home: Home, trial: Trial): Promise<void> {
 
   await client.api('POST /api/network/set', { body: { copies: 1 } });
   await addToDesk(home, handedOver);
-  await desk.command('leave');
+  await desk.command('retire');
   await Promise.all([guest.cutPower(), home.deskProcess.kill('SIGKILL')]);
   await switchOn(home);
   await trial('65 copies survive a power cut', () => peer.assertPlays(copies));

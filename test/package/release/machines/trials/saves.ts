@@ -17,7 +17,7 @@ export async function saves(home: Home, trial: Trial): Promise<void> {
   for (const format of ALL_FORMATS)
     await trial(`${format}: restored songs are on a root-owned disk that is pulled at once`, async () => {
       const disk = await newDisk(home, format, ROOT_OWNED);
-      const report = await peer.command('restore', '--machine', 'desk', '--to', `${disk.path}/New/Music`);
+      const report = await peer.command('restore', '--computer', 'desk', '--to', `${disk.path}/New/Music`);
       await disk.pull();
       assert.match(report, /14 of 14/);
       assertHasSongs(await disk.files(), songs);

@@ -8,10 +8,8 @@ import type { PeerId } from '../../lib/ids.ts';
 import { speakerIdOf } from '../../peer/playback/open-devices.ts';
 import { mpvMissing } from '../fixtures/houses/playback-program.ts';
 import { icecastCommand, icecastMissing, sourceCommand } from '../fixtures/internet/icecast.ts';
-import { releasedMissing, releasedProgram, THIRD } from '../fixtures/released.ts';
 import { CastSpeaker } from '../lab/cast-speaker.ts';
 import { describe, Transcript } from '../lab/coded-album.ts';
-import { musicFolder } from '../lab/music.ts';
 import { meet } from '../lab/network.ts';
 import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { apiOf, programMissing } from '../lab/peers.ts';
@@ -21,8 +19,7 @@ import { SpeakerHouse, startComputer } from '../lab/speaker-house.ts';
 import { loseDriver } from '../lab/takeovers.ts';
 import { until } from '../lab/until.ts';
 
-const missing =
-  skip || programMissing() || rendererMissing('gmediarender') || icecastMissing() || mpvMissing || releasedMissing();
+const missing = skip || programMissing() || rendererMissing('gmediarender') || icecastMissing() || mpvMissing;
 const patient = { timeout: TEST_MS };
 const eventually = (claim: string, holds: () => unknown) => until(claim, PATIENCE_MS, holds, Boolean);
 
@@ -112,23 +109,5 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     await until('nothing is downloaded any more', PATIENCE_MS, listeners, (count) => count === '0');
     t.strictSame((await api.get<{ plays: unknown[] }>('/api/plays?profile=Anna')).plays, []);
     await computer.process.kill('SIGTERM');
-  });
-
-  await t.test('replaces a song that an older computer is playing on the speaker', patient, async (t) => {
-    const folders = [musicFolder(house.lab.host(1))];
-    const old = await startComputer(host, {
-      program: releasedProgram(THIRD),
-      folders,
-      data: join(host.directory, 'old'),
-    });
-    await meet([...house.peers, old], PATIENCE_MS);
-    await speaker.play(1);
-    await Promise.all(house.peers.map(({ process }) => process.kill('SIGKILL')));
-    await eventually('it takes over', async () => (await renderer.media()).url.includes(`${host.address}:`));
-    await house.restart(house.peers[0]!);
-    await eventually('the new computer sees the speaker', () => speaker.update(tuneIn(speaker.id)).catch(() => false));
-    await renderer.hear('the station plays', speaker.nowMs, ({ song }) => song === 3);
-    await speaker.play(1);
-    t.notOk(old.process.ended);
   });
 });

@@ -1,12 +1,10 @@
-// The library's lists: their orders, letters and chips, album artists, genres and decades, also on 0.8 and offline.
+// The library's lists: their orders, letters and chips, album artists, genres and decades, also offline.
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { fill } from '../fixtures/backups/backup-disks.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
 import { BANDS, recordShelf } from '../fixtures/music/record-shelf.ts';
-import { releasedComputer } from '../fixtures/released-computer.ts';
-import { EIGHTH } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
@@ -247,29 +245,4 @@ appTest('the library’s lists', async (t, watch) => {
     await go(page, '/decades/1990');
     await reads(page, '.tile h3', ['Two Suites']);
   });
-});
-
-appTest('after a failover to release 0.8, the lists work without the newer options', async (t, watch) => {
-  const attic = await releasedComputer(t, EIGHTH, FILES, '--name', 'attic', '--http', '0.0.0.0:0');
-  const { peer, queueHas } = await startHall(t);
-  watch.expect(/status of 40[04].*\/api\//);
-  watch.expect(UNREACHABLE);
-  const page = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna', device: SMALL_PHONE });
-  await becomesTrue(page, `sessionStorage.machines?.includes(':${new URL(attic.http).port}')`);
-  await peer.stop();
-
-  await go(page, '/albums?order=name');
-  await beginsWith(page, '.tile h3', '90s Forever');
-  await go(page, '/artists');
-  await counts(page, 31);
-  await page.locator('.letters').waitFor({ state: 'detached' });
-
-  await openGenre(page, 'Jazz');
-  await press(page, '90s');
-  await press(page, common.play);
-  await queueHas(['Harbour Light', 'Suite'], attic.http);
-
-  await go(page, '/search?q=1990s');
-  await page.locator('.best .lamp').first().click();
-  await queueHas(NINETIES, attic.http);
 });

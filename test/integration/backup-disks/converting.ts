@@ -154,9 +154,10 @@ t.test(
 
 t.test('the folder of an older computer that shares the disk is left alone', { skip }, async (t) => {
   const { old, disk, files } = await oldLaptop(t, FIFTH);
-  const desk = await computer(t, 'desk');
-  await eventually(async () => (await desk.api.get('safe')).protected, 4);
-  await old.stop();
+  const oldDesk = await releasedComputer(t, FIFTH, {}, '--name', 'desk');
+  await eventually(async () => (await oldDesk.api.get('safe')).protected, 4);
+  await Promise.all([old.stop(), oldDesk.stop()]);
+  const desk = await computer(t, 'desk', oldDesk);
   await desk.api.post('storage/disks', { folder: disk });
   t.match(await caughtUp(desk), [{ songs: 4 }]);
   t.strictSame(await restoredFrom(t, join(disk, OLD_FOLDER)), files);

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import t from 'tap';
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
 import { caughtUp, fill, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
-import { quickly } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
@@ -32,7 +31,7 @@ for (const [shared, isEmptied] of [
       () => old.api.get('storage'),
       ({ backupDisks }) => backupDisks[0]?.songs === 1,
     );
-    await quickly('folders', 'add', onDisk(disk, shared), '--data', old.data);
+    await old.api.post('folders/add', { path: onDisk(disk, shared) });
     await until(
       'nesting has begun',
       SOON_MS,

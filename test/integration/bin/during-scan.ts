@@ -1,13 +1,10 @@
 // Commands find music that a scan hasn't reached yet, and say that the library is incomplete.
 import { join } from 'node:path';
 import t from 'tap';
-import { song } from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { busyComputer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
-import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { home } from '../../fixtures/whole-peer.ts';
@@ -59,13 +56,4 @@ t.test('--album waits for all songs of a waiting album', async (t) => {
 
   const { stderr } = await quickly('play', '--album', 'salt roads', '--output', '-', '--data', folders.data);
   t.match(stderr, /only one song, but 3 were selected/);
-});
-
-t.test('release 0.8, which lacks the routes, is searched as before', { skip: releasedMissing() }, async (t) => {
-  const old = await releasedComputer(t, EIGHTH, { 'Album/1.flac': song(1) });
-  await settled(old.api);
-  const [{ title }] = (await old.api.get('search?q=')).songs;
-
-  t.match(await quickly('search', title, '--data', old.data), { code: 0, stdout: title, stderr: /^$/ });
-  t.match(await quickly('play', 'zebra', '--data', old.data), { code: 4, stderr: /no song matches 'zebra'; to list/ });
 });

@@ -1,15 +1,9 @@
 // Commands that play on a device and control it.
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import t from 'tap';
 import type { QueuePageJson } from '../../../lib/api/playback.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
-import { flac } from '../../fixtures/audio.ts';
 import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended, quickly } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
 
 const ON = ['--on', 'kitchen', '--profile', 'Anna'];
 
@@ -133,29 +127,4 @@ t.test('devices shows what control and pause have done', async (t) => {
 t.test('stop is a command, not a misspelling of star', async (t) => {
   const { stderr } = await quickly('stop', '--data', t.testdir());
   t.notMatch(stderr, /unknown command|did you mean/);
-});
-
-t.test(`the commands still control a peer that runs ${SECOND}`, { skip: releasedMissing() }, async (t) => {
-  const { music, data } = await home(t);
-  for (const [i, title] of TITLES.entries())
-    await writeFile(
-      join(music, `${i}.flac`),
-      flac({ seconds: 40, frequency: 300 + 20 * i, tags: { title, artist: 'Nora' } }),
-    );
-  const { http } = await startProgram(t, releasedProgram(SECOND), [music, '--data', data]);
-  const attempt = (...args: string[]): Promise<Ended> => quickly(...args, '--data', data);
-  await until(
-    'the songs are scanned',
-    SOON_MS,
-    () => attempt('search'),
-    ({ stdout }) => TITLES.every((title) => stdout.includes(title)),
-  );
-  const page = await fetch(`${http}/api/events?device=${KITCHEN}&type=phone&profile=Anna`);
-  t.match(await attempt('play', 'nora', '--shuffle', '--on', KITCHEN, '--profile', 'Anna'), {
-    code: 0,
-    stdout: /5 songs/,
-  });
-  t.match(await attempt('control', 'next'), { code: 0 });
-  t.match(JSON.parse((await attempt('devices', '--json')).stdout), [{ state: 'playing', queue: { index: 1 } }]);
-  await page.body?.cancel();
 });

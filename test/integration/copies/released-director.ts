@@ -1,32 +1,30 @@
-// Copies are made in both directions between this version and each release, whichever of them plans the copies.
+// Copies are made in both directions between this version and 0.9, whichever of them plans the copies.
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
-import { releasedMissing, releasedProgram, RELEASES, startProgram } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-/** Enough for a copier to ask for more, which releases before 0.4 don't understand. */
+/** Enough for a copier to ask for more. */
 const SONGS_EACH = 20;
 const PATIENCE_MS = 120_000;
 
-for (const release of RELEASES) {
-  for (const isOldDirector of [true, false]) {
-    const title = `all songs are copied when ${release} ${isOldDirector ? 'plans the copies' : 'only copies'}`;
-    t.test(title, { skip: releasedMissing() }, async (t) => {
-      const program = releasedProgram(release);
-      const folders = await home(t);
-      const old = await home(t);
-      for (let i = 0; i < SONGS_EACH; i++)
-        await Promise.all([writeSong(folders, `New ${i}`), writeSong(old, `Old ${i}`)]);
-      const { peer } = await computer(t, 'new', folders, { roles: isOldDirector ? [] : ['music'], cacheBytes: 1e8 });
-      const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-      const roles = ['--roles', isOldDirector ? 'music' : 'recommendations'];
-      await startProgram(t, program, [old.music, '--data', old.data, ...network, ...roles]);
-      const protectedSongs = async () => (await peer.core.status()).copies?.protected;
-      await t.resolves(
-        until('all songs are protected', PATIENCE_MS, protectedSongs, (songs) => songs === 2 * SONGS_EACH),
-      );
-    });
-  }
+for (const isOldDirector of [true, false]) {
+  const title = `all songs are copied when 0.9 ${isOldDirector ? 'plans the copies' : 'only copies'}`;
+  t.test(title, { skip: releasedMissing() }, async (t) => {
+    const program = releasedProgram();
+    const folders = await home(t);
+    const old = await home(t);
+    for (let i = 0; i < SONGS_EACH; i++)
+      await Promise.all([writeSong(folders, `New ${i}`), writeSong(old, `Old ${i}`)]);
+    const { peer } = await computer(t, 'new', folders, { roles: isOldDirector ? [] : ['music'], cacheBytes: 1e8 });
+    const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+    const roles = ['--roles', isOldDirector ? 'music' : 'recommendations'];
+    await startProgram(t, program, [old.music, '--data', old.data, ...network, ...roles]);
+    const protectedSongs = async () => (await peer.core.status()).copies?.protected;
+    await t.resolves(
+      until('all songs are protected', PATIENCE_MS, protectedSongs, (songs) => songs === 2 * SONGS_EACH),
+    );
+  });
 }

@@ -144,10 +144,11 @@ t.test(
     const songs = (await old.api.album('Lessons', 6)).filter(({ title }) => title === 'A').map(({ id }) => id);
     await old.api.act('stars', { songs, starred: true });
     const playlist = await old.api.act('playlists', { name: 'Practice', songs });
-    const hall = await computer(t, 'hall');
-    const cellar = await startOld(await home(t));
-    for (const { api } of [hall, cellar]) await api.album('Lessons', 6);
-    await old.stop();
+    const hallFolders = await home(t);
+    const oldHall = await startOld(hallFolders);
+    await oldHall.api.album('Lessons', 6);
+    await Promise.all([old.stop(), oldHall.stop()]);
+    const hall = await computer(t, 'hall', hallFolders);
 
     const named = ({ events }: Computer) => events.flatMap(({ event, path }) => (event === 'left-out' ? path : []));
     const warnings = async ({ peer }: Computer) => {
@@ -156,8 +157,6 @@ t.test(
     };
     let attic = await computer(t, 'attic', folders);
     t.strictSame(named(attic), [lessons]);
-    await eventually(async () => (await cellar.api.get('status')).trash.songs, 6);
-    t.pass('release 0.3 reads the records');
     await attic.peer.stop();
     attic = await computer(t, 'attic', folders);
     t.strictSame(named(attic), []);

@@ -9,8 +9,7 @@ import { Logins } from '../../../peer/user-data/logins.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -138,41 +137,3 @@ t.test("accounts of one house never go to another one's", async (t) => {
   const playlists = () => friend.core.people((people) => people.playlists.all());
   await until('the playlist came', SOON_MS, playlists, ({ length }) => length === 1);
 });
-
-t.test(
-  'a machine of the first version passes accounts on, and takes none of them into the open network',
-  { skip: releasedMissing() },
-  async (t) => {
-    const a = await start(t, await home(t), { name: 'a' });
-    const code = (await a.core.network.close({ newKey: false })).code as string;
-    await add(a, 'Anna', 'owner');
-    const { music, data } = await home(t);
-    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
-    await startProgram(t, releasedProgram(), [music, '--data', data, ...options]);
-    const say = (...words: string[]): Promise<string> => runReleased(...words, '--data', data);
-    await say('network', 'join', code);
-    const isInSync = (peer: Peer): Promise<unknown> =>
-      until(
-        'they have the same',
-        SOON_MS,
-        () => peer.core.status(),
-        ({ members }) => members.some(({ inSync }) => inSync),
-      );
-    await isInSync(a);
-    await a.stop();
-    await shows(await start(t, await home(t), { name: 'c', networkKey: code }), 'Anna');
-
-    await say('network', 'open');
-    await say('playlist', 'create', 'Evening');
-    const neighbour = await start(t, await home(t), { name: 'neighbour' });
-    await until(
-      'it came',
-      SOON_MS,
-      () => neighbour.core.people(({ playlists }) => playlists.all()),
-      ({ length }) => length === 1,
-    );
-    await isInSync(neighbour);
-    const { events } = await neighbour.core.eventLog.read({ kind: 'last', count: 100 });
-    t.notOk(events.some(({ kind }) => kind === 'account' || kind === 'password'));
-  },
-);

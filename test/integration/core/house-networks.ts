@@ -7,7 +7,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
+import { FIRST, releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -183,7 +183,7 @@ t.test(
   async (t) => {
     const one = await home(t);
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
-    const released = releasedProgram();
+    const released = releasedProgram(FIRST);
     const before = await startProgram(t, released, [one.music, '--data', one.data, ...options]);
     const sayBefore = (...words: string[]): Promise<string> => runReleased(...words, '--data', one.data);
     const say = async (...words: string[]): Promise<string> => (await quickly(...words, '--data', one.data)).stdout;

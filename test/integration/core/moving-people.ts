@@ -18,7 +18,7 @@ import { carryOut } from '../../fixtures/command.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -390,44 +390,6 @@ t.test(
   },
 );
 
-t.test('a renamed person has their current name on an older computer', { skip: releasedMissing() }, async (t) => {
-  const ours = await household(t, 'Ana');
-  await ours.create('Ana', 'Diary', PRIVATE);
-  await ours.as('Ana', ({ profiles }, who) => profiles.rename(who, 'Anna'));
-  const { music, data } = await home(t);
-  const { http } = await startProgram(t, releasedProgram(THIRD), [
-    music,
-    '--data',
-    data,
-    '--network',
-    networkOf(t),
-    '--group',
-    `${GROUP.host}:${GROUP.port}`,
-  ]);
-  const token = (await readFile(join(data, 'token'), 'utf8')).trim();
-  const older = async (path: string, body?: object): Promise<any> => {
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-    const response = await fetch(`${http}/api/${path}`, {
-      headers,
-      ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    });
-    if (!response.ok) throw new Error(await response.text());
-    return response.json();
-  };
-  const { code } = await older('network/close', {});
-  await older('playlists', { profile: 'Tom', name: 'Gym' });
-  await ours.network.join(code);
-  await until('they have synced', SOON_MS, ours.lists, ({ length }) => length > 0);
-  await ours.network.join(undefined, { bring: true });
-  await until(
-    'the playlist arrives',
-    SOON_MS,
-    () => older('playlists?profile=Anna'),
-    ({ length }) => length === 1,
-  );
-  t.strictSame(await ours.peer.core.person('Ana'), { profile: 'anna', name: 'Anna' });
-});
-
 t.test('a backup from before a move finds people and playlists under their new ids', async (t) => {
   const one = await household(t, 'Anna');
   await one.create('Anna', 'Diary', { ...PRIVATE, songs: [song('One')] });
@@ -593,13 +555,13 @@ t.test('moving in and then restoring a backup gives one person, despite renames'
   t.strictSame(await everyoneOn(theirs), oneEach('Annie'));
 });
 
-t.test('release 0.4 passes on whose backup was restored, and opens it', { skip: releasedMissing() }, async (t) => {
+t.test('release 0.9 passes on whose backup was restored, and opens it', { skip: releasedMissing() }, async (t) => {
   const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: false });
   await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
   const { music, data } = await home(t);
   const group = `${GROUP.host}:${GROUP.port}`;
   const args = [music, '--data', data, '--network', networkOf(t), '--group', group];
-  const { http } = await startProgram(t, releasedProgram(FOURTH), args);
+  const { http } = await startProgram(t, releasedProgram(), args);
   const authorization = `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`;
   const older = async (path: string, body?: object): Promise<any> => {
     const headers = { authorization, 'content-type': 'application/json' };

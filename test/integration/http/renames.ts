@@ -1,15 +1,13 @@
-// Renaming on whole peers: what follows the person, who may do it, and older computers.
+// Renaming on whole peers: what follows the person, and who may do it.
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { toSubsonicSongId } from '../../../peer/http/subsonic/ids.ts';
-import type { Peer } from '../../../peer/peer.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { browserOf, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
-import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const rename = (caller: Caller, from: string, to: string) =>
@@ -74,45 +72,3 @@ t.test('commands and music apps follow a renamed profile, across a restart', asy
     { id: 'ana', name: 'Anna', formerNames: ['Ana'] },
   ]);
 });
-
-t.test(
-  'renaming is refused until an older computer is updated, even while it is off',
-  { skip: releasedMissing() },
-  async (t) => {
-    const hall = await home(t);
-    const attic = await home(t);
-    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = await startProgram(t, releasedProgram(THIRD), [
-      attic.music,
-      '--data',
-      attic.data,
-      '--name',
-      'attic',
-      ...options,
-    ]);
-    const meets = (one: Peer, version: RegExp) =>
-      until(
-        'the computers have synced',
-        SOON_MS,
-        () => one.core.status(),
-        ({ members }) => members.some((member) => member.inSync && version.test(member.version ?? '')),
-      );
-    let peer = await settledPeer(t, hall);
-    const restart = async () => {
-      await peer.stop();
-      peer = await settledPeer(t, hall);
-    };
-    await new Caller(peer).ask('POST /api/playlists', { body: { profile: 'Ana', name: 'Car' } });
-    await meets(peer, /^0\.3$/);
-    t.match((await rename(new Caller(peer), 'Ana', 'Anna')).text, /update and start attic/);
-    await old.stop();
-    await restart();
-    t.match((await rename(new Caller(peer), 'Ana', 'Anna')).text, /update and start attic/);
-
-    const updated = await settledPeer(t, attic);
-    await meets(peer, /^0$/);
-    await updated.stop();
-    await restart();
-    t.equal((await rename(new Caller(peer), 'Ana', 'Anna')).status, 200, 'an updated computer may be off');
-  },
-);

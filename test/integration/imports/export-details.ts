@@ -1,6 +1,8 @@
 // Dates, albums, spellings and versions in exports: imported on one computer and seen on another, and after an upgrade.
+import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import t, { type Test } from 'tap';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
@@ -11,7 +13,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { runImport } from '../../fixtures/clients/imports.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, type Release, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -100,18 +102,15 @@ async function withMusic(t: Test): Promise<Home> {
   return folders;
 }
 
-async function importText({ data }: Home, profile: string, files: Files, ...options: string[]): Promise<string> {
+/** Writes the files beside a computer's folders, and returns the command that imports them. */
+async function importCommand({ data }: Home, profile: string, files: Files): Promise<string[]> {
   const pathOf = (name: string): string => join(data, '..', name);
   for (const [name, text] of Object.entries(files)) await writeFile(pathOf(name), `${text}\n`);
-  const ended = await quickly(
-    'import',
-    ...Object.keys(files).map(pathOf),
-    '--profile',
-    profile,
-    '--data',
-    data,
-    ...options,
-  );
+  return ['import', ...Object.keys(files).map(pathOf), '--profile', profile, '--data', data];
+}
+
+async function importText(at: Home, profile: string, files: Files, ...options: string[]): Promise<string> {
+  const ended = await quickly(...(await importCommand(at, profile, files)), ...options);
   if (ended.code !== 0) throw new Error(ended.stderr + ended.stdout);
   return ended.stdout;
 }
@@ -263,12 +262,12 @@ t.test('imports give the same result on two computers', async (t) => {
 });
 
 t.test(
-  'files that release 0.3 imported add no duplicates, and it reads the new backup',
+  'files that release 0.3 imported add no duplicates, and 0.9 reads the new backup',
   { skip: releasedMissing() },
   async (t) => {
     const folders = await withMusic(t);
-    const startOld = ({ music, data }: Home) =>
-      startProgram(t, releasedProgram('0.3'), [
+    const start = (release: Release, { music, data }: Home) =>
+      startProgram(t, releasedProgram(release), [
         music,
         '--data',
         data,
@@ -277,11 +276,14 @@ t.test(
         '--group',
         `${GROUP.host}:${GROUP.port}`,
       ]);
-    const old = await startOld(folders);
+    const old = await start(THIRD, folders);
     await new Listener(old.http, folders).album('Wood', 6);
     const rows = ['Elm', 'Ash', 'Fir'].map((title) => `${title},Tess,Wood,Morning,Playlist`);
     const files = { ...LIKED, ...FLIGHT, ...itunes(2009), 'Morning.csv': tuneMyMusic(',Spotify - id', ...rows) };
-    await importText(folders, 'Anna', files);
+    await promisify(execFile)(process.execPath, [
+      releasedProgram(THIRD),
+      ...(await importCommand(folders, 'Anna', files)),
+    ]);
     await old.stop();
 
     const attic = await computer(t, 'attic', folders);
@@ -302,7 +304,7 @@ t.test(
     await attic.peer.stop();
 
     const other = await home(t);
-    const restored = await new Listener((await startOld(other)).http, other).post('backup/restore', {
+    const restored = await new Listener((await start(NINTH, other)).http, other).post('backup/restore', {
       file: await readFile(file, 'base64'),
     });
     t.has(restored, { added: { likes: 3, plays: 6 } });

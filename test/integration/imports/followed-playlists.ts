@@ -15,11 +15,10 @@ import {
   shows,
   storedOn,
 } from '../../fixtures/music/followed-playlist.ts';
-import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 
 t.jobs = TESTS_AT_ONCE;
 
@@ -241,33 +240,3 @@ t.test('an import follows the files of the music folders, and can be undone', as
   await run('--undo', copied, '--yes');
   t.same(await playlistsOn(attic.api), []);
 });
-
-t.test(
-  'release 0.4 shows the songs, and an edit there detaches the playlist',
-  { skip: releasedMissing() },
-  async (t) => {
-    const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
-    const hall = await home(t);
-    const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const started = await startProgram(t, releasedProgram(FOURTH), [hall.music, ...options]);
-    const old = new Listener(started.http, hall);
-    const attic = await computer(t, 'attic', folders);
-    await old.album('Dusk', 5);
-    const ids: string[] = [];
-    for (const name of ['Add', 'Move', 'Remove', 'Rename']) {
-      await save(join(folders.music, `${name}.m3u`), ['Owl', 'Bat']);
-      ids.push((await follow(attic, join(folders.music, `${name}.m3u`))).id);
-    }
-    await t.rejects(follow(attic, join(hall.music, 'Evening.m3u')), /not in a music folder/);
-    await shows(old, 'Add: Owl Bat', 'Move: Owl Bat', 'Remove: Owl Bat', 'Rename: Owl Bat');
-    const [{ id: item, songId }] = (await old.get(`playlists/${ids[0]}`)).items;
-    await old.post(`playlists/${ids[0]}/add`, { songs: [songId] });
-    await old.post(`playlists/${ids[1]}/move`, { item, to: 1 });
-    await old.post(`playlists/${ids[2]}/remove`, { items: [item] });
-    await old.post(`playlists/${ids[3]}/rename`, { name: 'Renamed' });
-    const edited = ['Add: Owl Bat Owl', 'Move: Bat Owl', 'Remove: Bat'];
-    t.same(...(await shows(attic.api, ...edited, 'Renamed (follows): Owl Bat')));
-    for (const name of ['Add', 'Rename']) await save(join(folders.music, `${name}.m3u`), ['Fox', 'Bat']);
-    t.same(...(await shows(old, ...edited, 'Renamed: Fox Bat')));
-  },
-);

@@ -12,7 +12,7 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { RELEASES, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const SHORE = {
@@ -332,24 +332,20 @@ t.test('plays are the same in any order, and an undone import might never have h
   }
 });
 
-for (const release of RELEASES)
-  t.test(`release ${release} sees an import disappear`, { skip: releasedMissing() }, async (t) => {
-    const program = releasedProgram(release);
-    const { attic } = await withMusic(t);
-    const hall = await home(t);
-    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
-    const old = new Listener(
-      (await startProgram(t, program, [hall.music, '--data', hall.data, ...options])).http,
-      hall,
+t.test('release 0.9 sees an import disappear', { skip: releasedMissing() }, async (t) => {
+  const program = releasedProgram();
+  const { attic } = await withMusic(t);
+  const hall = await home(t);
+  const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
+  const old = new Listener((await startProgram(t, program, [hall.music, '--data', hall.data, ...options])).http, hall);
+  const shown = () =>
+    Promise.all(
+      ['plays', 'stars', 'playlists'].map(async (path) =>
+        /Pier|Seaside/.test(JSON.stringify(await old.get(`${path}?profile=Anna`))),
+      ),
     );
-    const shown = () =>
-      Promise.all(
-        ['plays', 'stars', 'playlists'].map(async (path) =>
-          /Pier|Seaside/.test(JSON.stringify(await old.get(`${path}?profile=Anna`))),
-        ),
-      );
-    const id = await add(attic, EVERYTHING);
-    await eventually(shown, [true, true, true]);
-    await undo(attic, id);
-    t.strictSame(...(await eventually(shown, [false, false, false])));
-  });
+  const id = await add(attic, EVERYTHING);
+  await eventually(shown, [true, true, true]);
+  await undo(attic, id);
+  t.strictSame(...(await eventually(shown, [false, false, false])));
+});

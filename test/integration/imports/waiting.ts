@@ -1,4 +1,4 @@
-// Waiting plays and likes on whole computers, beside older releases, and through a rename and a move.
+// Waiting plays and likes on whole computers, after an upgrade, and through a rename and a move.
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,11 +10,11 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { runImport } from '../../fixtures/clients/imports.ts';
-import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { FIFTH, RELEASES, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { FIFTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const artist = 'Ida Wren';
 const anna = profileNamed('Anna');
@@ -68,42 +68,27 @@ t.test('plays arrive while the importing computer is off, and after a rename and
 });
 
 t.test(
-  'an import by 0.5 is completed by repeating it, and 0.5 can undo that',
+  'an import by 0.5 is completed by repeating it after an upgrade, which can be undone',
   { skip: releasedMissing() },
   async (t) => {
-    const attic = await computer(t, 'attic');
     const old = await releasedComputer(t, FIFTH, {});
-    await buy(attic, 'Cliff');
+    await writeAlbum(old.music, { artist, album: 'Cliff', year: 2003, titles: ['Cliff'], format: 'flac' });
+    await old.api.post('folders/rescan', {});
     await old.api.album('Cliff', 1);
     const file = join(old.data, '../export.json');
     await writeFile(file, [RECORDS_FILE_HEADER, ...RECORDS.map((record) => JSON.stringify(record))].join('\n'));
     const command = ['import', file, '--profile', 'Anna'];
     await promisify(execFile)(process.execPath, [releasedProgram(FIFTH), ...command, '--data', old.data]);
+    await old.stop();
+    const attic = await computer(t, 'attic', old);
     await eventually(() => countsOn(attic), { plays: 1, likes: 0 });
 
     t.match(await attic.run(...command), { code: 0 });
     await buy(attic, 'Pier');
     t.strictSame(...(await eventually(() => countsOn(attic), { plays: 3, likes: 1 })));
-    await eventually(async () => (await old.api.get('imports'))[0].added.plays, 2);
-    const [{ id }] = await old.api.get('imports');
-    t.match(await old.api.post(`imports/${id}/undo`, {}), { removed: { plays: 2, likes: 1 } });
+    await eventually(async () => (await attic.api.get('imports'))[0].added.plays, 2);
+    const [{ id }] = await attic.api.get('imports');
+    t.match(await attic.api.post(`imports/${id}/undo`, {}), { removed: { plays: 2, likes: 1 } });
     t.strictSame(...(await eventually(() => countsOn(attic), { plays: 1, likes: 0 })));
   },
 );
-
-t.test('no older release shows what is waiting in its log', { skip: releasedMissing() }, async (t) => {
-  const attic = await computer(t, 'attic');
-  const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
-  for (const release of RELEASES) {
-    const hall = await home(t);
-    const started = await startProgram(t, releasedProgram(release), [hall.music, '--data', hall.data, ...options]);
-    const old = new Listener(started.http, hall);
-    const log = async (): Promise<string> => JSON.stringify(await old.get('log?last=500'));
-    await runImport(attic.peer, 'Anna', { 'Last.fm': RECORDS });
-    const name = `After the import beside ${release}`;
-    await attic.api.act('playlists', { name });
-    await eventually(async () => (await log()).includes(name), true);
-    t.notMatch(await log(), /Wren|Pier|Cliff/, release);
-    await started.stop();
-  }
-});

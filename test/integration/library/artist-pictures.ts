@@ -9,8 +9,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
-import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { type Home, home } from '../../fixtures/whole-peer.ts';
 
 /** A PNG of one pixel, which is never resized. Decoders ignore the label after its end. */
 const png = (label: string): Buffer =>
@@ -53,41 +52,30 @@ async function restore({ peer, run }: Computer, ...options: readonly string[]): 
   await eventually(async () => peer.core.restore.latest?.state, 'done');
 }
 
-t.test(
-  'a computer without the files shows the pictures to music apps, beside release 0.4',
-  { skip: releasedMissing() },
-  async (t) => {
-    await computer(t, 'holder', await filled(t));
-    const older = await home(t);
-    const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = await startProgram(t, releasedProgram(FOURTH), [older.music, '--data', older.data, ...network]);
-    const laptop = await computer(t, 'laptop', undefined, { cacheBytes: 0 });
-    t.strictSame(...(await eventually(() => coversOn(laptop.api), COVERS)));
-    const oldApi = new Listener(old.http, older);
-    t.strictSame(...(await eventually(() => coversOn(oldApi), [null, null, coverId(COVER)])));
-    t.match(await oldApi.album('Åda Live', 1), [{ samplesPerSecond: 44_100 }], 'release 0.4 still reads the details');
+t.test('a computer without the files shows the pictures to music apps', async (t) => {
+  await computer(t, 'holder', await filled(t));
+  const laptop = await computer(t, 'laptop', undefined, { cacheBytes: 0 });
+  t.strictSame(...(await eventually(() => coversOn(laptop.api), COVERS)));
 
-    const app = await MusicApp.of(laptop.peer);
-    const [ada, ben, cleo] = (await app.ask('getArtists')).artists.index.flatMap(({ artist }: any) => artist);
-    for (const [artist, bytes] of [
-      [ada, ADA],
-      [ben, BEN],
-    ]) {
-      await eventually(() => bytesOf(fetch(artist.artistImageUrl)), bytes);
-      for (const id of [artist.id, artist.coverArt])
-        t.strictSame(await bytesOf(app.send('getCoverArt', { id })), bytes);
-      t.equal((await app.ask('getArtist', { id: artist.id })).artist.artistImageUrl, artist.artistImageUrl);
-    }
-    t.equal(cleo.artistImageUrl, undefined);
-    const { largeImageUrl } = (await app.ask('getArtistInfo2', { id: ada.id })).artistInfo2;
-    t.equal((await fetch(largeImageUrl)).headers.get('cache-control'), 'max-age=31536000, immutable');
-    const xml = async (call: string): Promise<string> => (await app.send(call, { id: ada.id, f: 'xml' })).text();
-    t.match(await xml('getArtistInfo'), `<largeImageUrl>${largeImageUrl.replaceAll('&', '&amp;')}</largeImageUrl>`);
-    t.match(await xml('getIndexes'), ` artistImageUrl="${ada.artistImageUrl.replaceAll('&', '&amp;')}"`);
-    const [track] = await laptop.api.album('Åda Live', 1);
-    t.strictSame([track?.cover, track?.artistPictures], [null, [{ artist: ada.id, picture: COVERS[0] }]]);
-  },
-);
+  const app = await MusicApp.of(laptop.peer);
+  const [ada, ben, cleo] = (await app.ask('getArtists')).artists.index.flatMap(({ artist }: any) => artist);
+  for (const [artist, bytes] of [
+    [ada, ADA],
+    [ben, BEN],
+  ]) {
+    await eventually(() => bytesOf(fetch(artist.artistImageUrl)), bytes);
+    for (const id of [artist.id, artist.coverArt]) t.strictSame(await bytesOf(app.send('getCoverArt', { id })), bytes);
+    t.equal((await app.ask('getArtist', { id: artist.id })).artist.artistImageUrl, artist.artistImageUrl);
+  }
+  t.equal(cleo.artistImageUrl, undefined);
+  const { largeImageUrl } = (await app.ask('getArtistInfo2', { id: ada.id })).artistInfo2;
+  t.equal((await fetch(largeImageUrl)).headers.get('cache-control'), 'max-age=31536000, immutable');
+  const xml = async (call: string): Promise<string> => (await app.send(call, { id: ada.id, f: 'xml' })).text();
+  t.match(await xml('getArtistInfo'), `<largeImageUrl>${largeImageUrl.replaceAll('&', '&amp;')}</largeImageUrl>`);
+  t.match(await xml('getIndexes'), ` artistImageUrl="${ada.artistImageUrl.replaceAll('&', '&amp;')}"`);
+  const [track] = await laptop.api.album('Åda Live', 1);
+  t.strictSame([track?.cover, track?.artistPictures], [null, [{ artist: ada.id, picture: COVERS[0] }]]);
+});
 
 t.test("on a private network, a picture's address holds no login and opens nothing else", async (t) => {
   const folders = await filled(t);

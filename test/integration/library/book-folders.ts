@@ -72,10 +72,6 @@ t.test('a library of release 0.8 gains its books, and keeps its marks', { skip: 
   await eventually(() => genresIn(api), ['Saga,Audiobook', 'Folk']);
   t.match(await songsIn(api), [{ id: first.id, albumId: first.albumId }, { id: second.id }]);
   t.strictSame((await api.get('stars/ids?profile=Anna')).songs, [first.id]);
-
-  const neighbour = await releasedComputer(t, EIGHTH, {});
-  const firstGenres = async (): Promise<unknown> => (await genresIn(neighbour.api))[0];
-  t.same(...(await eventually(firstGenres, 'Saga,Audiobook')), 'a computer of release 0.8 sees a book too');
 });
 
 t.test('a move into or out of a folder of books keeps ids, likes, bookmarks and edited genres', async (t) => {

@@ -7,10 +7,10 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
-import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { type Home, home } from '../../fixtures/whole-peer.ts';
 
 /** A computer that is in the middle of its first scan. */
 async function scanning(t: Test, folders?: Home) {
@@ -97,27 +97,6 @@ t.test('a rescan that finds a few files leaves the library complete', async (t) 
   t.ok((await api.get('status')).catalog.scanning);
 });
 
-t.test("an 0.8 computer's scan is listed without its progress", { skip: releasedMissing() }, async (t) => {
-  const { music, data } = await home(t);
-  await fill(music, { 'held.flac': song(1) });
-  const hook = new URL('../../fixtures/faults/interrupted-scan.js', import.meta.url).href;
-  const env = { ...process.env, NODE_OPTIONS: `--import=${hook}`, HOLD_AT: 'held.flac' };
-  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-
-  const { api } = await computer(t, 'hall');
-  const old = await startProgram(
-    t,
-    releasedProgram(EIGHTH),
-    [music, '--data', data, '--name', 'shed', ...network],
-    env,
-  );
-  await eventually(async () => (await scansOn(api)).length, 1);
-
-  t.match(await scansOn(api), [{ name: 'shed', progress: null }]);
-  t.strictSame(await api.post('scans/first', { q: 'held' }), { ok: true });
-  await old.kill();
-});
-
 t.test('searches and a restart halfway change no id, like or playlist', { skip: releasedMissing() }, async (t) => {
   const keep = async (api: Listener) => {
     const { id } = (await api.get('search?q=sugarcane')).songs[0];
@@ -131,11 +110,11 @@ t.test('searches and a restart halfway change no id, like or playlist', { skip: 
     playlist: (await api.get(`playlists/${playlist}`)).items.map(({ songId }: any) => songId),
   });
 
-  const old = await releasedComputer(t, EIGHTH, {});
+  const old = await releasedComputer(t, NINTH, {});
   const first = await scanning(t);
   await first.api.post('scans/first', { q: 'sugarcane' });
   const playlist = await keep(first.api);
-  t.same(...(await eventually(() => titlesIn(old.api, 'search?q=sugarcane'), ['Sugarcane'])), '0.8 lists it too');
+  t.same(...(await eventually(() => titlesIn(old.api, 'search?q=sugarcane'), ['Sugarcane'])), '0.9 lists it too');
   await first.peer.stop();
 
   const second = await scanning(t, first);

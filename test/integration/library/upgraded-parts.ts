@@ -1,4 +1,4 @@
-// A library that release 0.8 really scanned is corrected after the upgrade, while an 0.8 computer stays in the house.
+// A library that release 0.8 really scanned is corrected after the upgrade of both computers.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
@@ -68,8 +68,8 @@ async function userDataOf(api: Listener, playlist: string) {
 
 t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releasedMissing() }, async (t) => {
   const old = await releasedComputer(t, EIGHTH, await filesOf(...Object.values(BOOKS), ...OTHERS));
-  const staying = await releasedComputer(t, EIGHTH, await filesOf(BOOKS['Tale']!, BOOKS['Dome']!));
-  await settled(old.api, staying.api);
+  const oldHall = await releasedComputer(t, EIGHTH, await filesOf(BOOKS['Tale']!, BOOKS['Dome']!));
+  await settled(old.api, oldHall.api);
 
   const tide = await songIdsIn(old.music, BOOKS['The Long Tide']!);
   const listed = idsOf(await old.api.album('The Long Tide', 2));
@@ -83,13 +83,13 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
   await (await appOn(old.api, old.http)).ask('createBookmark', { id: `so-${merged}`, position: 2_000 });
   await old.api.act('corrections', { songs: await songIdsIn(old.music, UNKNOWN_CDS[0]!), album: 'Wedding' });
   const playlist = await old.api.act('playlists', { name: 'Evening', songs: listed });
-  await settled(old.api, staying.api);
+  await settled(old.api, oldHall.api);
 
   const albums = idsOf((await old.api.get('albums')).albums);
   const artists = idsOf((await old.api.get('artists')).artists);
   const contents = await contentsOf(old.api, albums, artists);
   await old.api.act('stars', { albums, starred: true });
-  await settled(old.api, staying.api);
+  await settled(old.api, oldHall.api);
   const userData = await userDataOf(old.api, playlist.id);
   t.match(userData, {
     liked: [merged],
@@ -99,15 +99,16 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
     ratings: [[merged, 4]],
     pins: ['The Long Tide'],
   });
-  await old.stop();
+  await Promise.all([old.stop(), oldHall.stop()]);
 
   const desk = await computer(t, 'desk', old);
+  const hall = await computer(t, 'hall', oldHall);
   const { api, events } = desk;
   for (const [name, files] of Object.entries(BOOKS)) {
     const read = async () => idsOf(await api.album(name, files.length));
     t.same(...(await eventually(read, await songIdsIn(desk.music, files))), `${name} is whole and in order`);
   }
-  await settled(desk, staying.api);
+  await settled(desk, hall);
 
   t.strictSame(
     events.filter(({ event, bytesTotal }) => event === 'scan' && bytesTotal !== 0),
@@ -115,7 +116,7 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
     'no audio is hashed again',
   );
   t.strictSame(await userDataOf(api, playlist.id), userData);
-  t.strictSame(await userDataOf(staying.api, playlist.id), { ...userData, pins: [] }, 'nor on the 0.8 computer');
+  t.strictSame(await userDataOf(hall.api, playlist.id), { ...userData, pins: [] }, 'nor on the other computer');
 
   for (const [id, songs] of await contentsOf(api, albums, artists))
     t.ok(
@@ -140,9 +141,8 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
   await api.act('corrections/undo', { songs: [merged] });
   t.same(...(await eventually(years, Array(6).fill(1999))), 'and when that edit is undone');
 
-  // The 0.8 computer records the neighbouring part as the replacement.
   await rm(join(desk.music, BOOKS['The Long Tide']![1]![0]));
   await api.album('The Long Tide', 5);
-  await settled(desk, staying.api);
+  await settled(desk, hall);
   t.match((await api.get('trash')).songs, [{ id: tide[1], replaced: false }]);
 });

@@ -4,12 +4,10 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import type { StatusJson } from '../../../lib/api/status.ts';
 import { LOUDNESS_PREFIX } from '../../../lib/music/measured-loudness.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';
@@ -131,26 +129,4 @@ t.test('a busy computer measures only queued songs, and none on battery', { skip
   now.load = 0;
   await levelled(peer, 3);
   t.strictSame([events, library.version], [told, version], 'other results outdate no list and no page');
-});
-
-t.test('the songs of a 0.4 computer are measured by another one', { skip: skip || releasedMissing() }, async (t) => {
-  const attic = await home(t);
-  const hall = await home(t);
-  writeSong(attic.music, 'Old', toneNeeding(-5));
-  const options = ['--data', attic.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const old = await startProgram(t, releasedProgram(FOURTH), [attic.music, ...options]);
-  const peer = await settledPeer(t, hall, { cacheBytes: 0, loudness: { ...AT_ONCE, graceMs: 0 } });
-  t.strictSame(gainsOf(await levelled(peer, 1)), { Old: -5 });
-  const statuses = () => Promise.all([old.http, peer.httpUrl].map((url) => get<StatusJson>(`${url}/api/status`)));
-  const { value } = await until(
-    'both are in sync',
-    SOON_MS,
-    statuses,
-    ([a, b]) => a?.replication.digest === b?.replication.digest,
-  );
-  t.equal(value[0]?.catalog.songs, 1);
-  t.strictSame(value[1]?.playback?.bytes, { own: 0, cache: 0, peers: 0 }, 'measuring does not count as playback');
-
-  await peer.stop();
-  t.strictSame(gainsOf(await levelled(await settledPeer(t, await home(t)), 1)), { Old: -5 }, 'it relays the result');
 });

@@ -1,4 +1,4 @@
-// A book on a computer's speaker, with a real mpv: its speed, its renewals, a power cut, sleep and an older computer.
+// A book on a computer's speaker, with a real mpv: its renewals, a power cut and sleep.
 import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +13,6 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { EIGHTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { home, networkOf, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -46,32 +45,6 @@ t.test('after a power cut or sleep, a book stays paused where it was last heard'
   const afterSleep = await kitchen.queueWhen('it is paused again', ({ playing }) => !playing, 30_000);
   t.ok(afterSleep.positionMs < afterCut.positionMs + SLEEP_MS, `at ${afterSleep.positionMs} ms`);
   await until('mpv is silent', SOON_MS, () => !mpv.isPlaying, Boolean);
-});
-
-t.test('the speed lapses when release 0.8 changes the queue', { skip: mpvMissing || releasedMissing() }, async (t) => {
-  const shared = { network: networkOf(t), isSpeaker: true, ...BOOK };
-  const kitchen = await PlaybackProgram.start(t, { ...shared, name: 'kitchen' });
-  const speaker = await kitchen.speaker();
-  const mpv = await kitchen.observeMpv();
-  const attic = await PlaybackProgram.start(t, { ...shared, name: 'attic', program: releasedProgram(EIGHTH) });
-
-  await kitchen.update({ songs: await kitchen.songs(), playing: true, devices: [speaker], speed: 1.5 });
-  await until('mpv plays faster', SOON_MS, () => mpv.isPlaying && mpv.speed === 1.5, Boolean);
-  await t.rejects(kitchen.update({ speed: 3 }), /400.*speed/);
-
-  await attic.queueWhen('the older computer shows the queue', ({ playing }) => playing);
-  await attic.update({ positionMs: 100_000 });
-  await until('mpv plays at normal speed', SOON_MS, () => mpv.speed === 1, Boolean);
-  const marked = await kitchen.queueWhen('it is marked again', (one) => one.renewedAtMs != null);
-  t.ok(marked.playing && marked.positionMs >= 99_000);
-
-  const read = () => kitchen.get<{ id: string }[]>('/api/devices');
-  const { value: devices } = await until('both speakers are online', SOON_MS, read, ({ length }) => length === 2);
-  const older = devices.filter(({ id }) => id !== speaker).map(({ id }) => id);
-  const olderMpv = await attic.observeMpv();
-  await kitchen.update({ devices: older, speed: 1.5 });
-  await until('the older speaker plays', SOON_MS, () => olderMpv.isPlaying, Boolean);
-  t.has(await kitchen.queueWhen('it has moved', Boolean), { playing: true, speed: 1, renewedAtMs: null });
 });
 
 t.test(

@@ -2,9 +2,8 @@
 // so that nothing depends on how fast the computer is.
 import t, { type Test } from 'tap';
 import type { WholeQueueJson } from '../../../lib/api/playback.ts';
-import { QUEUE_WINDOW_SONGS_MAX } from '../../../lib/limits.ts';
 import { PlaybackProgram, mpvMissing, type MpvObserver, QUEUE_PATH } from '../../fixtures/houses/playback-program.ts';
-import { releasedMissing, releasedProgram, SECOND } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -18,7 +17,7 @@ async function startBoth(t: Test, speakerOn: 'old' | 'current') {
     PlaybackProgram.start(t, {
       ...shared,
       name: 'old',
-      program: releasedProgram(SECOND),
+      program: releasedProgram(),
       isSpeaker: speakerOn === 'old',
     }),
     PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: speakerOn === 'current' }),
@@ -39,22 +38,8 @@ const hears = (mpv: MpvObserver, song: string | undefined): Promise<unknown> =>
     (now) => now === song,
   );
 
-/** The released speaker can undo a seek that arrives while mpv is loading, so the seek is repeated if it was undone. */
-async function seekToEnd(remote: PlaybackProgram, mpv: MpvObserver): Promise<void> {
-  const positionMs = SONG_SECONDS * 1_000 - 800;
-  const { entry } = await remote.get<WholeQueueJson>(QUEUE_PATH);
-  const { length } = mpv.songs;
-  await remote.update({ positionMs });
-  // Only the current version names entries, and it is the remote control of the released speaker.
-  if (entry === undefined) return;
-  const hasEnded = async (): Promise<boolean> => {
-    const now = await remote.get<WholeQueueJson>(QUEUE_PATH);
-    if (now.entry !== entry || mpv.songs.length > length) return true;
-    if (now.positionMs < positionMs / 2) await remote.update({ positionMs });
-    return false;
-  };
-  await until('the song ends', SOON_MS, hasEnded, Boolean);
-}
+const seekToEnd = (remote: PlaybackProgram): Promise<unknown> =>
+  remote.update({ positionMs: SONG_SECONDS * 1_000 - 800 });
 
 /** Lets the speaker reach the end of the song, and waits until both computers show the next one. */
 async function playOut(
@@ -63,25 +48,23 @@ async function playOut(
   mpv: MpvObserver,
   next: string | undefined,
 ): Promise<void> {
-  await seekToEnd(remote, mpv);
+  await seekToEnd(remote);
   await hears(mpv, next);
   for (const computer of [remote, other])
     await computer.queueWhen('the next song is shown', ({ song, playing }) => playing && song?.id === next);
 }
 
-t.test(`a ${SECOND} speaker follows queues of the current version`, { skip }, async (t) => {
+t.test(`a ${NINTH} speaker follows queues of the current version`, { skip }, async (t) => {
   const { old, current, songs, speaker } = await startBoth(t, 'old');
   const long = Array.from({ length: 5_000 }, (_, i) => songs[i % songs.length]);
   await current.update({ songs: long, index: 3_000, playing: true, devices: [speaker] });
   const mpv = await old.observeMpv();
   await hears(mpv, long[3_000]);
-  t.strictSame(await songsOn(old), long.slice(2_980, 2_980 + QUEUE_WINDOW_SONGS_MAX), 'it sees a window of the queue');
+  t.strictSame(await songsOn(old), long, 'it sees the whole queue');
 
   await current.update({ index: 3_359 });
   await hears(mpv, long[3_359]);
-  await old.queueWhen('the window is about to run low', ({ index }) => index === 379);
   await playOut(current, old, mpv, long[3_360]);
-  await old.queueWhen('the window moves', ({ index }) => index === 20);
   await playOut(current, old, mpv, long[3_361]);
   t.match(await current.get(QUEUE_PATH), { index: 3_361, length: 5_000 }, 'the whole queue keeps its place');
   t.strictSame(mpv.songs, [long[3_000], ...long.slice(3_359, 3_362)], 'no song was left out');
@@ -101,7 +84,7 @@ t.test(`a ${SECOND} speaker follows queues of the current version`, { skip }, as
   t.match(await current.get(QUEUE_PATH), { index: firstSongs + 1 }, 'the radio plays on beyond its first songs');
 
   await current.update({ sleep: { afterSong: true } });
-  await seekToEnd(current, mpv);
+  await seekToEnd(current);
   await old.queueWhen('the sleep timer stops it', ({ playing }) => !playing);
   await until(
     'mpv is silent',
@@ -112,7 +95,7 @@ t.test(`a ${SECOND} speaker follows queues of the current version`, { skip }, as
 });
 
 t.test(
-  `a current speaker follows a queue that is made and edited on ${SECOND}`,
+  `a current speaker follows a queue that is made and edited on ${NINTH}`,
   { skip, timeout: 120_000 },
   async (t) => {
     const { old, current, songs, speaker } = await startBoth(t, 'current');
@@ -122,7 +105,6 @@ t.test(
     await hears(mpv, a);
     await playOut(old, current, mpv, b);
 
-    // That version saves every edit as a whole queue.
     await old.update({ songs: [a, b, d, c], index: 1, positionMs: 5_000 });
     await playOut(old, current, mpv, d);
     await old.update({ songs: [d, e, c], index: 0, positionMs: 5_000 });

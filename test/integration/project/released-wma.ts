@@ -23,7 +23,7 @@ const likesOn = async (api: Listener): Promise<string[]> =>
   (await api.get('stars?profile=Anna')).stars.map(({ song }: any) => `${song?.title} ${song?.id}`).sort();
 const albumOf = async (api: Listener, id: string): Promise<string> => (await api.get(`songs/${id}`)).album;
 
-t.test('a WMA library of release 0.4 keeps its ids, likes and spares beside release 0.1', { skip }, async (t) => {
+t.test('the WMA files of releases 0.4 and 0.1 keep their ids, likes and spares', { skip }, async (t) => {
   const attic = await home(t);
   const hall = await home(t);
   const start = async (release: Release, folders: Home) => {
@@ -48,12 +48,14 @@ t.test('a WMA library of release 0.4 keeps its ids, likes and spares beside rele
   await eventually(() => likesOn(old.api), likes);
   const waitForSpare = (api: Listener) => eventually(async () => (await api.get(`songs/${heronId}`)).machines, 2);
   await waitForSpare(before.api);
-  await before.stop();
+  await Promise.all([before.stop(), old.stop()]);
 
   const updated = await computer(t, 'attic', attic);
-  await eventually(async () => (await updated.peer.core.status()).catalog.rereading, 0);
+  const other = await computer(t, 'hall', hall);
+  for (const { peer } of [updated, other])
+    await eventually(async () => (await peer.core.status()).catalog.rereading, 0);
   const checkNothingIsLost = async (when: string): Promise<void> => {
-    for (const { api } of [updated, old]) t.strictSame(await likesOn(api), likes, `the likes ${when}`);
+    for (const { api } of [updated, other]) t.strictSame(await likesOn(api), likes, `the likes ${when}`);
     await eventually(async () => (await updated.api.get('trash')).total, 0);
     t.equal((await updated.peer.core.status()).verification?.damaged, 0, `nothing is damaged ${when}`);
     await waitForSpare(updated.api);
@@ -65,12 +67,12 @@ t.test('a WMA library of release 0.4 keeps its ids, likes and spares beside rele
   await mkdir(join(attic.music, 'Rushes'));
   for (const { title, path } of [heron, punt]) await rename(path, join(attic.music, 'Rushes', `${title}.wma`));
   await updated.api.album('Rushes', 2, 'wma');
-  for (const { api } of [updated, old]) await eventually(() => albumOf(api, heronId).catch(String), 'Rushes');
+  for (const { api } of [updated, other]) await eventually(() => albumOf(api, heronId).catch(String), 'Rushes');
   await checkNothingIsLost('after retagging');
   const moved = join(attic.music, 'Rushes', 'Heron.wma');
   const retagged = await readFile(moved);
   const play = async (id: string): Promise<Buffer> =>
-    Buffer.from(await (await fetch(`${old.http}/api/songs/${id}/audio?original=1`)).arrayBuffer());
+    Buffer.from(await (await fetch(`${other.peer.httpUrl}/api/songs/${id}/audio?original=1`)).arrayBuffer());
   await eventually(async () => retagged.equals(await play(heronId)), true);
   t.ok((await play(puntId)).byteLength > 10_000, 'the song that a computer has with its old tags plays');
 

@@ -1,5 +1,4 @@
-// A house that is updated machine by machine: what was stored with a released version opens whole, and old and new machines are one
-// network all the time.
+// A house of 0.1 or 0.2 is stopped and updated as a whole, and what it stored opens on every computer.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -8,15 +7,11 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { UserJson } from '../../../lib/api/users.ts';
-import type { SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { settledPeer } from '../../fixtures/peer.ts';
 import {
-  RELEASES,
+  FIRST,
   releasedMissing,
   releasedProgram,
   runReleased,
@@ -39,7 +34,7 @@ t.test(
   'a data folder of the first version is brought up to date while its songs play, and nothing vanishes for a moment',
   { skip: releasedMissing() },
   async (t) => {
-    const released = releasedProgram();
+    const released = releasedProgram(FIRST);
     const attic = await home(t);
     const hall = await home(t);
     const album = join(attic.music, 'Nora Feld', 'Blue Hour');
@@ -75,14 +70,15 @@ t.test(
     await said('playlist', 'create', 'Evening');
     const [song] = await songsOf(before.http, 'Lantern Street');
     t.equal(song?.artist, '', 'the first version knows no artist without a tag');
-    await before.stop();
+    await Promise.all([before.stop(), old.stop()]);
 
+    const other = await startProgram(t, PROGRAM, [hall.music, '--data', hall.data, '--name', 'hall', ...options]);
     const updated = await startProgram(t, PROGRAM, [attic.music, '--data', attic.data, '--name', 'attic', ...options]);
     let watching = true;
     const totals = new Set<number>();
     const watched = (async () => {
       while (watching)
-        for (const total of await Promise.all([totalOf(updated.http), totalOf(old.http)])) totals.add(total);
+        for (const total of await Promise.all([totalOf(updated.http), totalOf(other.http)])) totals.add(total);
     })();
     // More than waits on the way: it goes on being read while its tags are.
     const playing = await fetch(`${updated.http}/api/songs/${song?.id}/audio?original=1`);
@@ -93,9 +89,9 @@ t.test(
       ({ catalog }) => !catalog.scanning && catalog.rereading === 0,
     );
     await until(
-      'the old machine shows what the new one reads',
+      'the other computer shows what was read',
       SOON_MS,
-      () => songsOf(old.http, 'Lantern Street'),
+      () => songsOf(other.http, 'Lantern Street'),
       ([shown]) => shown?.artist === 'Nora Feld' && shown.album === 'Blue Hour',
     );
     watching = false;
@@ -117,157 +113,105 @@ t.test(
   },
 );
 
-t.test(
-  `${SECOND} and the current version share accounts, corrections and queues, before and after an upgrade`,
-  { skip: releasedMissing() },
-  async (t) => {
-    const attic = await home(t);
-    const hall = await home(t);
-    const files = {
-      Attic: opus({ seconds: 1, frequency: 300, tags: { title: 'Attic' } }),
-      Hall: opus({ seconds: 1, frequency: 400, tags: { title: 'Hall' } }),
-    };
-    await writeFile(join(attic.music, 'song.opus'), files.Attic);
-    await writeFile(join(hall.music, 'song.opus'), files.Hall);
-    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const start = (program: string, { music, data }: Home): Promise<Started> =>
-      startProgram(t, program, [music, '--data', data, ...options]);
-    const old = await start(releasedProgram(SECOND), attic);
-    const current = await start(PROGRAM, hall);
+t.test(`a house of ${SECOND} keeps its accounts, corrections and queues`, { skip: releasedMissing() }, async (t) => {
+  const attic = await home(t);
+  const hall = await home(t);
+  const files = {
+    Attic: opus({ seconds: 1, frequency: 300, tags: { title: 'Attic' } }),
+    Hall: opus({ seconds: 1, frequency: 400, tags: { title: 'Hall' } }),
+  };
+  await writeFile(join(attic.music, 'song.opus'), files.Attic);
+  await writeFile(join(hall.music, 'song.opus'), files.Hall);
+  const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+  const start = (program: string, { music, data }: Home): Promise<Started> =>
+    startProgram(t, program, [music, '--data', data, ...options]);
+  const oldAttic = await start(releasedProgram(SECOND), attic);
+  const oldHall = await start(releasedProgram(SECOND), hall);
 
-    const asMachine = async ({ http }: Started, { data }: Home, path: string, body: object): Promise<any> => {
-      const headers = {
-        authorization: `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`,
-        'content-type': 'application/json',
-      };
-      const response = await fetch(`${http}/api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
-      if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-      return response.json();
+  const asMachine = async ({ http }: Started, { data }: Home, path: string, body: object): Promise<any> => {
+    const headers = {
+      authorization: `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`,
+      'content-type': 'application/json',
     };
-    const password = 'seven red boats';
-    const { code } = await asMachine(old, attic, 'network/close', {});
-    await asMachine(old, attic, 'users/add', { name: 'Nora', rank: 'owner', password });
-    await asMachine(current, hall, 'network/join', { code });
+    const response = await fetch(`${http}/api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
+    if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
+    return response.json();
+  };
+  const password = 'seven red boats';
+  const { code } = await asMachine(oldAttic, attic, 'network/close', {});
+  await asMachine(oldAttic, attic, 'users/add', { name: 'Nora', rank: 'owner', password });
+  await asMachine(oldHall, hall, 'network/join', { code });
 
-    const onOld = new Browser(old.http);
-    t.equal(await onOld.logIn('Nora', password), 200);
-    const onCurrent = onOld.at(current.http);
-    const read = async (browser: Browser, path: string): Promise<any> => (await browser.ask(`/api/${path}`)).json;
-    const write = async (browser: Browser, path: string, body: object): Promise<void> => {
-      const { status, json } = await browser.ask(`/api/${path}`, body);
-      t.equal(status, 200, `${path} on ${browser === onOld ? SECOND : 'the current version'}: ${JSON.stringify(json)}`);
-    };
-    await until(
-      'the current version accepts a login from the release',
+  const inAttic = new Browser(oldAttic.http);
+  t.equal(await inAttic.logIn('Nora', password), 200);
+  const inHall = inAttic.at(oldHall.http);
+  const read = async (browser: Browser, path: string): Promise<any> => (await browser.ask(`/api/${path}`)).json;
+  const write = async (browser: Browser, path: string, body: object): Promise<void> => {
+    const { status, json } = await browser.ask(`/api/${path}`, body);
+    t.equal(status, 200, `${path}: ${JSON.stringify(json)}`);
+  };
+  await until(
+    'the login works on both computers',
+    SOON_MS,
+    () => read(inHall, 'session'),
+    ({ user }) => user?.name === 'Nora',
+  );
+  const allSongs = async (browser: Browser): Promise<readonly SongJson[]> => (await read(browser, 'search')).songs;
+  const idOn = async (browser: Browser, title: string): Promise<string> => {
+    const { value } = await until(
+      'both songs are listed',
       SOON_MS,
-      () => read(onCurrent, 'session'),
-      ({ user }) => user?.name === 'Nora',
+      () => allSongs(browser),
+      ({ length }) => length === 2,
     );
-    const allSongs = async (browser: Browser): Promise<readonly SongJson[]> => (await read(browser, 'search')).songs;
-    const idOn = async (browser: Browser, title: string): Promise<string> => {
-      const { value } = await until(
-        'both songs are listed',
-        SOON_MS,
-        () => allSongs(browser),
-        ({ length }) => length === 2,
-      );
-      return value.find((song) => song.title === title)?.id ?? '';
-    };
-    // Each version corrects and plays the song that the other one shares.
-    const hallSong = await idOn(onOld, 'Hall');
-    const atticSong = await idOn(onCurrent, 'Attic');
-    const device = '7'.repeat(32);
-    await write(onOld, 'corrections', { profile: 'Nora', songs: [hallSong], album: 'Old' });
-    await write(onCurrent, 'corrections', { profile: 'Nora', songs: [atticSong], album: 'New' });
-    await write(onCurrent, 'users/add', { name: 'Theo', password });
-    await write(onOld, `queues/Nora/${device}`, {
-      songs: [atticSong, hallSong],
-      index: 0,
-      playing: false,
-      devices: [device],
-    });
-    await until(
-      'the queue reaches the current version',
-      SOON_MS,
-      () => read(onCurrent, 'queues'),
-      ({ length }) => length === 1,
-    );
-    await write(onCurrent, `queues/Nora/${device}`, { index: 1, repeat: 'all' });
-
-    const expected = { users: ['Nora', 'Theo'], songs: ['Attic, New', 'Hall, Old'], queues: ['Hall, repeat all'] };
-    const check = async (who: string, { http }: Started): Promise<void> => {
-      const browser = onOld.at(http);
-      const state = async (): Promise<typeof expected> => ({
-        users: (await read(browser, 'users')).map(({ name }: UserJson) => name).sort(),
-        songs: (await allSongs(browser)).map(({ title, album }) => `${title}, ${album}`).sort(),
-        queues: (await read(browser, 'queues')).map(
-          ({ song, repeat }: QueueJson) => `${song?.title}, repeat ${repeat}`,
-        ),
-      });
-      await until(`${who} shows the changes of both versions`, SOON_MS, state, (now) =>
-        isDeepStrictEqual(now, expected),
-      );
-      for (const [id, file] of [
-        [atticSong, files.Attic],
-        [hallSong, files.Hall],
-      ] as const) {
-        const audio = await browser.send(`/api/songs/${id}/audio?original=1`);
-        t.ok(Buffer.from(await audio.arrayBuffer()).equals(file), `${who} plays a song byte for byte`);
-      }
-      t.equal(await new Browser(http).logIn('Theo', password), 200, `${who} accepts the new account`);
-    };
-    await check('the release', old);
-    await check('the current version', current);
-
-    // The release keeps a playlist's visibility without enforcing it, and is reported until it is upgraded.
-    const { id } = (await onCurrent.ask('/api/playlists', { profile: 'Nora', name: 'Presents', visibility: 'private' }))
-      .json;
-    await until(
-      'the playlist reaches the release',
-      SOON_MS,
-      () => read(onOld, 'playlists'),
-      ({ length }) => length === 1,
-    );
-    await write(onOld, `playlists/${id}/rename`, { name: 'Gifts' });
-    const older = async (): Promise<number> => (await read(onCurrent, 'privacy?profile=Nora')).olderComputers.length;
-    t.equal(await older(), 1);
-    await old.stop();
-    t.equal(await older(), 1, 'also while it is offline');
-
-    const upgraded = await start(PROGRAM, attic);
-    await check('the upgraded machine', upgraded);
-    t.match(await read(onOld.at(upgraded.http), 'playlists'), [{ name: 'Gifts', visibility: 'private' }]);
-    await until('the warning ends', SOON_MS, older, (count) => count === 0);
-  },
-);
-
-for (const commit of RELEASES)
-  t.test(`${commit} keeps working beside bookmarks, and passes them on`, { skip: releasedMissing() }, async (t) => {
-    const attic = await home(t);
-    const hall = await home(t);
-    const porch = await home(t);
-    await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));
-    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = await startProgram(t, releasedProgram(commit), [attic.music, '--data', attic.data, ...options]);
-    const first = await settledPeer(t, hall);
-    const {
-      value: [song],
-    } = await until(
-      'the song is listed',
-      SOON_MS,
-      () => songsOf(first.httpUrl),
-      ({ length }) => length === 1,
-    );
-    const anna = profileNamed('Anna');
-    const id = song?.id as SongId;
-    await first.core.people(({ bookmarks }) => bookmarks.save(anna, id, { positionMs: 500 }));
-    await first.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id }]));
-    const onOld = new Listener(old.http, attic);
-    await eventually(async () => JSON.stringify(await onOld.get('stars?profile=Anna')).includes(id), true);
-    t.ok(await onOld.get('log'), 'its event log still loads');
-    await first.stop();
-    const second = await settledPeer(t, porch);
-    t.same(
-      ...(await eventually(() => second.core.people(({ bookmarks }) => bookmarks.positionOf(anna.profile, id)), 500)),
-    );
+    return value.find((song) => song.title === title)?.id ?? '';
+  };
+  // Each computer corrects and plays the song that the other one shares.
+  const hallSong = await idOn(inAttic, 'Hall');
+  const atticSong = await idOn(inHall, 'Attic');
+  const device = '7'.repeat(32);
+  await write(inAttic, 'corrections', { profile: 'Nora', songs: [hallSong], album: 'Old' });
+  await write(inHall, 'corrections', { profile: 'Nora', songs: [atticSong], album: 'New' });
+  await write(inHall, 'users/add', { name: 'Theo', password });
+  await write(inAttic, `queues/Nora/${device}`, {
+    songs: [atticSong, hallSong],
+    index: 0,
+    playing: false,
+    devices: [device],
   });
+  await until(
+    'the queue reaches the other computer',
+    SOON_MS,
+    () => read(inHall, 'queues'),
+    ({ length }) => length === 1,
+  );
+  await write(inHall, `queues/Nora/${device}`, { index: 1, repeat: 'all' });
+
+  const expected = { users: ['Nora', 'Theo'], songs: ['Attic, New', 'Hall, Old'], queues: ['Hall, repeat all'] };
+  const check = async (who: string, { http }: Started): Promise<void> => {
+    const browser = inAttic.at(http);
+    const state = async (): Promise<typeof expected> => ({
+      users: (await read(browser, 'users')).map(({ name }: UserJson) => name).sort(),
+      songs: (await allSongs(browser)).map(({ title, album }) => `${title}, ${album}`).sort(),
+      queues: (await read(browser, 'queues')).map(({ song, repeat }: QueueJson) => `${song?.title}, repeat ${repeat}`),
+    });
+    await until(`${who} shows the changes of both computers`, SOON_MS, state, (now) =>
+      isDeepStrictEqual(now, expected),
+    );
+    for (const [id, file] of [
+      [atticSong, files.Attic],
+      [hallSong, files.Hall],
+    ] as const) {
+      const audio = await browser.send(`/api/songs/${id}/audio?original=1`);
+      t.ok(Buffer.from(await audio.arrayBuffer()).equals(file), `${who} plays a song byte for byte`);
+    }
+    t.equal(await new Browser(http).logIn('Theo', password), 200, `${who} accepts the new account`);
+  };
+  await check('the attic', oldAttic);
+  await check('the hall', oldHall);
+  await Promise.all([oldAttic.stop(), oldHall.stop()]);
+
+  const updated = await Promise.all([start(PROGRAM, attic), start(PROGRAM, hall)]);
+  await check('the updated attic', updated[0]);
+  await check('the updated hall', updated[1]);
+});

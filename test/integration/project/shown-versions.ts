@@ -1,4 +1,4 @@
-// `status` shows the version of each computer. test/lab/scenarios/versions.ts checks that it tells 0.1 from 0.2.
+// `status` shows the version of each computer.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -8,7 +8,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const { version: CURRENT } = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../package.json'), 'utf8'));
@@ -16,7 +16,7 @@ const { version: CURRENT } = JSON.parse(readFileSync(join(import.meta.dirname, '
 const othersOf = (peer: Peer) => async (): Promise<readonly string[]> =>
   (await peer.core.status()).members.map(({ state, version }) => `${state} ${version}`);
 
-t.test('the version follows a computer through upgrades and a downgrade', { skip: releasedMissing() }, async (t) => {
+t.test('the version follows a computer through an upgrade', { skip: releasedMissing() }, async (t) => {
   const attic = await home(t);
   const hall = await home(t);
   const others = othersOf(await settledPeer(t, hall, { version: '9.8.7' }));
@@ -31,7 +31,7 @@ t.test('the version follows a computer through upgrades and a downgrade', { skip
   const status = async (...args: string[]): Promise<string> =>
     (await run('status', '--data', attic.data, ...args)).stdout;
 
-  await runs(releasedProgram(SECOND), '0.1/0.2');
+  await runs(releasedProgram(), NINTH);
   await runs(PROGRAM, CURRENT, async () => {
     const versions = async (): Promise<unknown> => {
       const { peer, members } = JSON.parse(await status('--json')) as StatusJson;
@@ -41,9 +41,6 @@ t.test('the version follows a computer through upgrades and a downgrade', { skip
     const text = await status();
     t.equal(/^version +(.*)$/m.exec(text)?.[1], CURRENT);
     t.match(text, /^COMPUTER +STATE +VERSION .*\n.*\n\S+ +\w+ +9\.8\.7 /m);
-  });
-  await runs(releasedProgram(THIRD), '0.3', async () => {
-    t.match(await status(), /^version +0\.3 or older$/m, 'the new command works with the old peer');
   });
 });
 

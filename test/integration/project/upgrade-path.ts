@@ -1,4 +1,4 @@
-// Upgrades a house through every release, a computer at a time, while people keep using it.
+// Upgrades a house through every release, a computer at a time, while people keep using it. Only 0.9 meets this version.
 import { execFile } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

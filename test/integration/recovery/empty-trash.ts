@@ -8,7 +8,7 @@ import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, type Home, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
@@ -74,28 +74,22 @@ t.test('a song that is deleted while the question is open stays in the trash', a
   t.strictSame(await trashOf(laptop.api), ['Scales']);
 });
 
-for (const [release, left] of [
-  [FOURTH, ['Heron', 'Punt']],
-  [THIRD, ['Diary', 'Heron', 'Punt']],
-] as const) {
-  t.test(`release ${release} keeps the rest of the trash`, { skip: releasedMissing() }, async (t) => {
-    const nas = await home(t);
-    const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = new Listener((await startProgram(t, releasedProgram(release), args)).http, nas);
-    const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
-    // Release 0.3 may answer a deletion with a record of its own, and an emptying only covers records that have arrived.
-    await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
-    await settled(old, laptop);
-    t.match(JSON.parse((await laptop.run('empty-trash', 'diary', '--json')).stdout), {
-      removed: 1,
-      songs: [{ title: 'Diary' }],
-    });
-    await settled(old, laptop);
-    t.strictSame(...(await eventually(() => trashOf(old), left)));
-    t.equal(...(await eventually(() => copiesIn(nas), left.length + 1)));
-    await checkAlbumRestores();
+t.test('release 0.9 keeps the rest of the trash', { skip: releasedMissing() }, async (t) => {
+  const nas = await home(t);
+  const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+  const old = new Listener((await startProgram(t, releasedProgram(), args)).http, nas);
+  const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
+  await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
+  await settled(old, laptop);
+  t.match(JSON.parse((await laptop.run('empty-trash', 'diary', '--json')).stdout), {
+    removed: 1,
+    songs: [{ title: 'Diary' }],
   });
-}
+  await settled(old, laptop);
+  t.strictSame(...(await eventually(() => trashOf(old), ['Heron', 'Punt'])));
+  t.equal(...(await eventually(() => copiesIn(nas), 3)));
+  await checkAlbumRestores();
+});
 
 t.test("without copies, status points to the system's bin", async (t) => {
   const folders = await home(t);

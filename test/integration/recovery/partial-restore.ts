@@ -3,11 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { flac } from '../../fixtures/audio.ts';
-import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { Listener } from '../../fixtures/clients/listener.ts';
 import { dataOn } from '../../fixtures/houses/lost-house.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const alarmsOf = async ({ api }: Computer, profile: string): Promise<boolean[]> =>
@@ -63,18 +60,4 @@ t.test('a deleted alarm returns switched off, and a lost one switched on', async
   const fresh = await computer(t, 'fresh');
   await fresh.run('restore', '--backup', file);
   t.strictSame(await alarmsOf(fresh, 'Ben'), [true]);
-});
-
-t.test('release 0.4.0 restores nothing when asked for a part', { skip: releasedMissing() }, async (t) => {
-  const { file } = await family(t);
-  const folders = await home(t);
-  const data = ['--data', folders.data];
-  const old = await startProgram(t, releasedProgram(FOURTH), [
-    folders.music,
-    ...data,
-    '--network',
-    `part-${process.pid}`,
-  ]);
-  t.match(await quickly('restore', '--backup', file, '--only', 'Anna', ...data), { code: 1, stderr: /too old/ });
-  t.strictSame(await new Listener(old.http, folders).get('playlists'), []);
 });

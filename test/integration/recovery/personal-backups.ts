@@ -8,8 +8,6 @@ import { carryOut, quickly, run } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
-import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { home } from '../../fixtures/whole-peer.ts';
 
 const namesIn = (backup: Buffer): string[] =>
   linesOf(backup)
@@ -86,26 +84,4 @@ t.test('in another home, a personal backup needs --profile, and a whole one name
   t.strictSame(await playlistsOn(flat.api), ['Annie: Secret']);
   t.match(await quickly(...args), { code: 0, stdout: /got private data because their names match: Anna\n/ });
   t.strictSame(await playlistsOn(flat.api), ['Anna: Secret', 'Annie: Secret', 'Ben: Kites']);
-});
-
-t.test('release 0.3 restores the new files under first names', { skip: releasedMissing() }, async (t) => {
-  const { attic, own, whole, save } = await family(t);
-  await attic.api.post('profiles/rename', { from: 'Anna', to: 'Annie' });
-  await save();
-  await attic.peer.stop();
-  const folders = await home(t);
-  const data = ['--data', folders.data];
-  const old = await startProgram(t, releasedProgram(THIRD), [
-    folders.music,
-    ...data,
-    '--network',
-    `backups-${process.pid}`,
-  ]);
-  const api = new Listener(old.http, folders);
-  await api.post('backup/restore', { file: await readFile(own, 'base64') });
-  t.strictSame(await playlistsOn(api), ['Anna: Secret']);
-  t.match(await quickly('restore', '--backup', whole, ...data), { code: 0, stdout: /1 playlist/ });
-  t.strictSame(await playlistsOn(api), ['Anna: Secret', 'Ben: Kites']);
-  for (const command of [['backup'], ['restore', '--backup']])
-    t.match(await quickly(...command, own, '--profile', 'Ben', ...data), { code: 1, stderr: /too old/ });
 });

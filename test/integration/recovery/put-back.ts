@@ -7,8 +7,7 @@ import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
 import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const suite = t;
 const folders = await home(t);
@@ -76,26 +75,3 @@ t.test('an album returns to its own computer and folder, beside a file that took
   t.same(...(await eventually(async () => (await hall.api.get('trash')).total, 0)));
   t.equal(await attic.api.get('restore'), null, 'no report stays on the pages of that computer');
 });
-
-t.test(
-  'a computer with an older release is named, and stops the others too',
-  { skip: releasedMissing() },
-  async (t) => {
-    const old = await home(t);
-    const gone = await writeSong(old, 'Gone');
-    await writeSong(old, 'Stays');
-    const network = ['--network', networkOf(suite), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
-    await startProgram(t, releasedProgram(FOURTH), [old.music, '--data', old.data, '--name', 'old', ...network]);
-    await protectedSongs(hall, 8);
-    await rm(gone);
-    await eventually(async () => (await hall.api.get('trash')).withCopy, 1);
-    await rm(join(album, 'Gust.flac'));
-    await eventually(async () => (await hall.api.get('trash')).withCopy, 2);
-    const before = await hashesIn(second);
-    t.strictSame(
-      await putBack(hall, [...(await idsOf('gust')), ...(await idsOf('gone'))]),
-      stoppedBy('old-release', 'old'),
-    );
-    t.strictSame(await hashesIn(second), before);
-  },
-);

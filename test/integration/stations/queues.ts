@@ -1,4 +1,4 @@
-// Queues that hold a station: beside songs, over hours, without their device, and on older computers.
+// Queues that hold a station: beside songs, over hours, without their device, and on a computer of 0.9.
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
@@ -10,7 +10,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { FIRST, releasedMissing, releasedProgram, SECOND, THIRD } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -50,15 +50,13 @@ t.test('a station plays for as long as it exists and its device is there', async
 });
 
 t.test(
-  'a station follows a song on mpv, beside older computers',
+  'a station follows a song on mpv, beside a computer of 0.9',
   { skip: mpvMissing || releasedMissing(), timeout: 120_000 },
   async (t) => {
     const shared = { network: networkOf(t), songSeconds: [2, 60] };
-    const [current, ...older] = await Promise.all([
+    const [current, old] = await Promise.all([
       PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: true }),
-      ...([FIRST, SECOND, THIRD] as const).map((name) =>
-        PlaybackProgram.start(t, { ...shared, name, program: releasedProgram(name) }),
-      ),
+      PlaybackProgram.start(t, { ...shared, name: 'old', program: releasedProgram() }),
     ]);
     const [[short, long], speaker] = await Promise.all([current.songs(), current.speaker()]);
     const { port, routes, paths, sockets } = await stationServer(t);
@@ -78,11 +76,9 @@ t.test(
     const status = () => current.get<{ problem: string | null }>(`/api/stations/${id}/now`);
     await eventually('it plays', async () => (await status()).problem === null && sockets.size === 1);
     await current.queueWhen('it was not skipped', ({ song, playing }) => playing && song?.title === 'FM');
-    for (const old of older.slice(1))
-      await old.queueWhen('they see an unknown song', ({ index, song, playing }) => index === 1 && playing && !song);
-    for (const old of older) t.equal((await old.songs()).length, 2);
-    await older[2]!.update({ index: 2 });
-    await current.queueWhen('an older computer can skip it', ({ song }) => song?.id === long);
+    await old.queueWhen('0.9 shows it', ({ song, playing }) => playing && song?.title === 'FM');
+    await old.update({ index: 2 });
+    await current.queueWhen('0.9 can skip it', ({ song }) => song?.id === long);
     await eventually('the station is let go', () => sockets.size === 0);
   },
 );

@@ -1,4 +1,4 @@
-// The advice to delete an uploaded album, beside an older computer, after damage and without copies.
+// The advice to delete an uploaded album, after damage and without copies.
 import { join } from 'node:path';
 import t from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
@@ -6,43 +6,32 @@ import { flac } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { PlaybackProgram } from '../../fixtures/houses/playback-program.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
-import { releasedMissing, releasedProgram, THIRD } from '../../fixtures/released.ts';
 import { unplug } from '../../fixtures/faults/unplug.ts';
 import { uploadTo } from '../../fixtures/clients/uploading.ts';
-import { networkOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.test(
-  'an older computer counts for songs only, and a damaged file not at all',
-  { skip: releasedMissing() },
-  async (t) => {
-    const clock = new SkippingClock();
-    // Otherwise the NAS would soon fetch an intact copy, which does count.
-    const background = new BackgroundControl().hold('copies');
-    const nas = await computer(t, 'nas', undefined, { clock, background });
-    await PlaybackProgram.start(t, {
-      network: networkOf(t),
-      name: 'old',
-      program: releasedProgram(THIRD),
-      songSeconds: [],
-    });
-    await nas.run('folders', 'inbox', nas.music);
-    const { id, results } = await uploadTo(nas.peer.httpUrl, {
-      'a.flac': flac({ seconds: 20, tags: tags('Gust') }),
-      'cover.jpg': 'picture',
-    });
-    const when = async (holds: (upload: UploadJson) => boolean) =>
-      (await until('there is a verdict', 2 * SOON_MS, () => nas.api.get(`uploads/${id}`), holds)).value;
-    t.match(await when(({ mayDelete }) => mayDelete !== 'nothing'), { mayDelete: 'songs', isCopying: false });
+t.test('a damaged file does not count', async (t) => {
+  const clock = new SkippingClock();
+  // Otherwise the NAS would soon fetch an intact copy, which does count.
+  const background = new BackgroundControl().hold('copies');
+  const nas = await computer(t, 'nas', undefined, { clock, background });
+  await computer(t, 'hall');
+  await nas.run('folders', 'inbox', nas.music);
+  const { id, results } = await uploadTo(nas.peer.httpUrl, {
+    'a.flac': flac({ seconds: 20, tags: tags('Gust') }),
+    'cover.jpg': 'picture',
+  });
+  const when = async (holds: (upload: UploadJson) => boolean) =>
+    (await until('there is a verdict', 2 * SOON_MS, () => nas.api.get(`uploads/${id}`), holds)).value;
+  t.match(await when(({ mayDelete }) => mayDelete === 'everything'), { isCopying: false });
 
-    damage(join(nas.music, results[0]!.storedAs!));
-    await clock.skip(125_000);
-    const later = await when(({ holders }) => holders.some(({ name, verified }) => name === 'old' && verified === 1));
-    t.equal(later.mayDelete, 'nothing');
-  },
-);
+  damage(join(nas.music, results[0]!.storedAs!));
+  await clock.skip(125_000);
+  const later = await when(({ holders }) => holders.some(({ name, verified }) => name === 'hall' && verified > 0));
+  t.equal(later.mayDelete, 'nothing');
+});
 
 t.test('a cached song does not count once the network stops keeping copies', async (t) => {
   const nas = await computer(t, 'nas');

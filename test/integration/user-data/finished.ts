@@ -1,22 +1,11 @@
-// Finished recordings, through the API and music apps, and in a private house with a computer of release 0.8.
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+// Finished recordings, through the API and music apps, and in a private house.
 import t from 'tap';
-import { flac } from '../../fixtures/audio.ts';
 import { audiobookPeer, CHAPTER_MS } from '../../fixtures/houses/audiobook.ts';
-import { Browser } from '../../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
-import { home, networkOf } from '../../fixtures/whole-peer.ts';
 
-const PASSWORD = 'seven red boats';
 const HOUR_MS = 3_600_000;
-const BOOK = flac({ frequency: 500, tags: { title: 'Tide', artist: 'Ida Wren', album: 'Tide', genre: 'Audiobook' } });
-
 const book = await audiobookPeer(t);
 const api = new Listener(book.peer.httpUrl, book.home);
 const ONE = book.idOf('Chapter 1');
@@ -84,40 +73,4 @@ t.test('what is finished is as private as other listening', async (t) => {
   t.same(idsIn((await read('Anna')).json.finished), [song]);
   t.equal((await read('Nora')).status, 403);
   t.notMatch(JSON.stringify((await as.machine.ask('GET /api/log')).json), 'finished');
-});
-
-t.test('release 0.8 hides what is finished, and passes it on', { skip: releasedMissing() }, async (t) => {
-  const start = async () => {
-    const where = await home(t);
-    await writeFile(join(where.music, 'tide.flac'), BOOK);
-    const peer = await settledPeer(t, where, { network: networkOf(t) });
-    return { peer, where, api: new Listener(peer.httpUrl, where) };
-  };
-  const [old, first] = await Promise.all([releasedComputer(t, EIGHTH, { 'tide.flac': BOOK }), start()]);
-  const song = (await first.api.album('Tide', 1))[0]?.id;
-  await first.api.act('bookmarks', { places: [{ song, positionMs: 0, isFinished: true }] });
-  await first.api.act('stars', { songs: [song], starred: true });
-  await eventually(async () => (await old.api.get('stars?profile=Anna')).total, 1);
-
-  const token = { authorization: `Bearer ${first.peer.core.token}` };
-  const backup = await (await fetch(`${first.peer.httpUrl}/api/backup`, { headers: token })).arrayBuffer();
-  await first.peer.stop();
-  const restored = await old.api.post('backup/restore', { file: Buffer.from(backup).toString('base64') });
-  t.equal(restored.added.likes, 0, 'it reads a backup with the new line');
-
-  const { code } = await old.api.post('network/close', {});
-  await old.api.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-  const anna = new Browser(old.http);
-  await anna.logIn('Anna', PASSWORD);
-  await anna.ask('/api/users/add', { name: 'Theo', rank: 'member', password: PASSWORD });
-  await old.api.act('privacy', { privateListening: true });
-
-  const theo = new Browser(old.http);
-  t.equal(await theo.logIn('Theo', PASSWORD), 200);
-  t.equal((await theo.ask('/api/bookmarks?profile=Anna')).status, 403);
-  t.notMatch(JSON.stringify([await old.api.get('log'), await theo.ask('/api/log')]), 'finished');
-
-  const second = await start();
-  await second.api.post('network/join', { code });
-  t.same(...(await eventually(() => finishedBy('Anna', second.api), [song])));
 });

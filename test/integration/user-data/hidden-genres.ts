@@ -1,4 +1,4 @@
-// Hidden genres and albums, from a computer that holds none of the files, and beside release 0.4.
+// Hidden genres and albums, from a computer that holds none of the files.
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -7,13 +7,10 @@ import { heardSongs } from '../../../bin/player/listen.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { linesOf } from '../../fixtures/backups/backups.ts';
-import { Browser } from '../../fixtures/clients/browser.ts';
-import { PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
+import { home, type Home } from '../../fixtures/whole-peer.ts';
 
 // The release computes password hashes at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
@@ -50,8 +47,6 @@ const hasAllSongs = (api: Listener): Promise<unknown> =>
   eventually(async () => (await api.get('search')).total, ALL.length);
 const hiddenOn = async (api: Listener): Promise<string[]> =>
   (await api.get('hidden?profile=Anna')).hidden.map(({ what, name }: any) => `${what} ${name}`).sort();
-const BOTH = ['album Demos', 'genre Christmas'];
-
 async function hideBoth(t: Test, { run }: Computer): Promise<void> {
   t.match(await run('hide', '--genre', 'CHRISTMAS', '--profile', 'Anna'), { stdout: /^Hid Christmas for Anna/ });
   t.match(await run('hide', '--album', 'demos', '--profile', 'Anna'), { stdout: /^Hid Demos for Anna/ });
@@ -146,44 +141,4 @@ t.test('hidden genres and albums play only when they are chosen', async (t) => {
     t.strictSame(await api.get('hidden?profile=Anna'), { hidden: [], songs: [] });
     await t.rejects(api.act('hidden', { genres: [christmas], hidden: true }), /no songs found for genre/);
   });
-});
-
-t.test(`${FOURTH} relays them without showing or misreading them`, { skip: releasedMissing() }, async (t) => {
-  const attic = await homeWithMusic(t);
-  const options = ['--data', attic.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const { http } = await startProgram(t, releasedProgram(FOURTH), [attic.music, ...options]);
-  const old = new Listener(http, attic);
-  const laptop = await computer(t, 'laptop');
-  await hasAllSongs(laptop.api);
-  await eventually(async () => (await mixedFor(old, 'Anna')).includes('Carols'), true);
-  await hideBoth(t, laptop);
-  t.strictSame(await mixedFor(laptop.api, 'Anna'), ['Standards']);
-  const file = join(dirname(laptop.music), 'backup.gz');
-  await laptop.run('backup', file);
-  // The release lists each mark's time as an event too.
-  await eventually(async () => (await old.get('log?last=50&kinds=hidden')).events.length, 4);
-  await laptop.peer.stop();
-  t.strictSame(await old.get('hidden?profile=Anna'), { hidden: [], songs: [] });
-  t.strictSame(await old.get('stars/ids?profile=Anna'), { songs: [], albums: [], artists: [] });
-
-  const { code } = await old.post('network/close', {});
-  await old.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-  const anna = new Browser(http);
-  await anna.logIn('Anna', PASSWORD);
-  await anna.ask('/api/users/add', { name: 'Theo', rank: 'member', password: PASSWORD });
-  await anna.ask('/api/privacy', { profile: 'Anna', privateListening: true });
-  const desk = await computer(t, 'desk');
-  await desk.api.post('network/join', { code });
-  t.strictSame(...(await eventually(() => hiddenOn(desk.api).catch(() => []), BOTH)), 'the release carried them over');
-  for (const url of [http, desk.peer.httpUrl]) {
-    const theo = new Browser(url);
-    t.equal(await theo.logIn('Theo', PASSWORD), 200);
-    t.equal((await theo.ask('/api/hidden?profile=Anna')).status, 403);
-    t.strictSame((await theo.ask('/api/log?last=50&kinds=hidden')).json.events, []);
-  }
-
-  const token = (await readFile(join(attic.data, 'token'), 'utf8')).trim();
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/octet-stream' };
-  const restored = await fetch(`${http}/api/backup/upload`, { method: 'POST', headers, body: await readFile(file) });
-  t.match(await restored.json(), { skipped: { unsupported: 2 } }, 'the release opens a new backup');
 });

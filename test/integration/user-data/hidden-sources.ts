@@ -1,4 +1,4 @@
-// Tests hiding a computer or a playlist from shuffle, radio and mixes, also beside release 0.6.
+// Tests hiding a computer or a playlist from shuffle, radio and mixes.
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
@@ -7,12 +7,9 @@ import { winnersByKey } from '../../../peer/core/networks/people/stored-people.t
 import { wav } from '../../fixtures/audio.ts';
 import { type Files, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { linesOf } from '../../fixtures/backups/backups.ts';
-import { PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 // The release computes password hashes at full cost (see scripts/before-tests.mjs).
@@ -203,40 +200,4 @@ t.test('a hidden playlist is revealed only to those who see it and the listening
   await settled(peer);
   const keys = [...(await winnersByKey((await peer.core.session()).store, 'hidden/')).keys()];
   t.strictSame([...new Set(keys.map((key) => key.split('/')[2]))], ['computer'], 'marks stay behind with a playlist');
-});
-
-t.test(`${SIXTH} relays the marks, reveals none, and restores the backup`, { skip: releasedMissing() }, async (t) => {
-  const old = await releasedComputer(t, SIXTH, filesOf('Folk', 'Metal'), '--name', 'attic');
-  const { code } = await old.api.post('network/close', {});
-  await old.api.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
-  const logIn = async (name: string): Promise<Caller> =>
-    new Caller({ httpUrl: old.http }, (await old.api.post('login', { name, password: PASSWORD })).pass);
-  await (await logIn('Anna')).ask('POST /api/users/add', { body: { name: 'Ben', rank: 'member', password: PASSWORD } });
-  const laptop = await computer(t, 'laptop');
-  await laptop.api.post('network/join', { code });
-  const songs = await idsOn(laptop.api, 'Metal');
-  const ben = await logIn('Ben');
-  const { id } = await old.api.act('playlists', { name: 'Secret', songs, visibility: 'private' });
-  await eventually(async () => (await laptop.api.get('playlists')).length, 1);
-  const streams = [await ben.follow(t, 'GET /api/events'), await ben.follow(t, 'GET /api/log/follow')];
-  await laptop.run('hide', '--playlist', 'secret', ...ANNA);
-  await laptop.run('hide', '--computer', 'attic', ...ANNA);
-  // The rating comes after the marks, so its arrival shows that the streams have passed them.
-  await laptop.api.act('ratings', { song: songs[0], rating: 3 });
-  for (const stream of streams) {
-    await eventually(async () => stream().includes('"rating'), true);
-    t.notMatch(stream(), new RegExp(`hidden|${id}`));
-  }
-  t.strictSame((await ben.ask('GET /api/hidden', { query: { profile: 'Anna' } })).json, { hidden: [], songs: [] });
-  t.notMatch((await ben.ask('GET /api/log', { query: { last: 100, names: true } })).text, new RegExp(`hidden|${id}`));
-  t.strictSame(await albumsIn200Picks(old.api), ['Folk', 'Metal']);
-
-  const file = await backupOf(laptop);
-  await laptop.peer.stop();
-  await old.api.act(`playlists/${id}/delete`, {});
-  const result = await old.api.post('backup/restore', { file: await readFile(file, 'base64') });
-  t.match(result, { added: { playlists: 1 }, skipped: { unsupported: 2 } });
-  const desk = await computer(t, 'desk');
-  await desk.api.post('network/join', { code });
-  t.strictSame(...(await eventually(() => marksOn(desk.api).catch(() => []), ['computer attic', 'playlist Secret'])));
 });

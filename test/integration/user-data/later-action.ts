@@ -1,11 +1,11 @@
-// The later action wins beside real older releases, and after a person's data has moved.
+// The later action wins beside a real computer of 0.9, and after a person's data has moved.
 import t from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { FIFTH, FOURTH, releasedMissing } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const MUSIC = { '1.flac': song(1) };
@@ -28,42 +28,40 @@ const marksOn = async (api: Listener): Promise<typeof LIKED> => ({
   hidden: (await api.get('hidden?profile=Anna')).songs.length === 1,
 });
 
-for (const release of [FOURTH, FIFTH] as const) {
-  t.test(`marks converge beside a ${release} computer`, { skip: releasedMissing() }, async (t) => {
-    const show = async (marks: typeof LIKED, ...computers: { api: Listener }[]): Promise<void> => {
-      for (const { api } of computers) t.strictSame(...(await eventually(() => marksOn(api), marks)));
-    };
-    let busy = await withMusic(t, 'busy', MUSIC);
-    await mark(busy.api, LIKED);
-    let quiet = await withMusic(t, 'quiet', MUSIC);
-    await show(LIKED, quiet);
-    await quiet.peer.stop();
-    for (let i = 0; i < 10; i++) await mark(busy.api, LIKED);
-    await busy.peer.stop();
-    quiet = await computer(t, 'quiet', quiet);
-    await mark(quiet.api, DISLIKED);
-    const old = await releasedComputer(t, release, MUSIC);
-    await show(DISLIKED, old);
+t.test('marks converge beside a computer of 0.9', { skip: releasedMissing() }, async (t) => {
+  const show = async (marks: typeof LIKED, ...computers: { api: Listener }[]): Promise<void> => {
+    for (const { api } of computers) t.strictSame(...(await eventually(() => marksOn(api), marks)));
+  };
+  let busy = await withMusic(t, 'busy', MUSIC);
+  await mark(busy.api, LIKED);
+  let quiet = await withMusic(t, 'quiet', MUSIC);
+  await show(LIKED, quiet);
+  await quiet.peer.stop();
+  for (let i = 0; i < 10; i++) await mark(busy.api, LIKED);
+  await busy.peer.stop();
+  quiet = await computer(t, 'quiet', quiet);
+  await mark(quiet.api, DISLIKED);
+  const old = await releasedComputer(t, NINTH, MUSIC);
+  await show(DISLIKED, old);
 
-    busy = await computer(t, 'busy', busy);
-    // Once this has arrived, so have the busy computer's earlier marks.
-    await busy.api.post('playlists', { profile, name: 'Back' });
-    t.equal(...(await eventually(async () => (await old.api.get('playlists')).length, 1)));
-    await show(DISLIKED, busy, quiet, old);
-    await mark(old.api, LIKED);
-    await show(LIKED, busy, quiet, old);
-    await mark(quiet.api, DISLIKED);
-    await show(DISLIKED, busy, quiet, old);
+  busy = await computer(t, 'busy', busy);
+  // Once this has arrived, so have the busy computer's earlier marks.
+  await busy.api.post('playlists', { profile, name: 'Back' });
+  t.equal(...(await eventually(async () => (await old.api.get('playlists')).length, 1)));
+  await show(DISLIKED, busy, quiet, old);
+  await mark(old.api, LIKED);
+  await show(LIKED, busy, quiet, old);
+  await mark(quiet.api, DISLIKED);
+  await show(DISLIKED, busy, quiet, old);
 
-    await old.stop();
-    const updated = await computer(t, 'updated', old);
-    await show(DISLIKED, updated);
-    const { events } = await updated.api.get('log?last=100');
-    const keys = events.map(({ key }: { key: string }) => key).join('\n');
-    t.match(keys, /^star\//m);
-    t.notMatch(keys, /\/at$/m, 'the times are not in its event log');
-  });
-}
+  await old.stop();
+  const updated = await computer(t, 'updated', old);
+  await show(DISLIKED, updated);
+  const { events } = await updated.api.get('log?last=100');
+  const keys = events.map(({ key }: { key: string }) => key).join('\n');
+  t.match(keys, /^star\//m);
+  t.notMatch(keys, /\/at$/m, 'the times are not in its event log');
+});
 
 t.test('an unlike still beats an older report after a rename, a new key and a move', async (t) => {
   const { api } = await withMusic(t, 'laptop', MUSIC);

@@ -9,8 +9,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const PHONE = contentId('phone');
 const ALL_TITLES = ['Gust', 'Landing', 'New One', 'Spare Reel', 'String', 'Tail'];
@@ -177,38 +176,4 @@ t.test('three albums on two computers', async (t) => {
     t.same(titlesOf(await anna.get(`songs/${standard['Gust']}/similar?profile=Anna`)), allBut('Gust', 'Tail'));
     t.same(titlesOf(await anna.act('radio', { from: [deluxe['Gust']], limit: 10 })), allBut('Tail'));
   });
-});
-
-t.test(`${SECOND} understands what was picked from a deluxe edition`, { skip: releasedMissing() }, async (t) => {
-  const one = await home(t);
-  const two = await home(t);
-  for (const album of [STANDARD, DELUXE]) await writeAlbum(one.music, album);
-  const anna = new Listener((await settledPeer(t, one)).httpUrl, one);
-  const options = ['--data', two.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const { http } = await startProgram(t, releasedProgram(SECOND), [two.music, ...options]);
-  const older = new Listener(http, two);
-  await anna.album(STANDARD.album, 4);
-  const songs = (await anna.album(DELUXE.album, 5)).slice(0, 2).map(({ id }) => id);
-  await eventually(async () => (await older.get('search?q=')).total, 5);
-
-  await anna.act('stars', { songs, starred: true });
-  const { id, items } = await anna.act('playlists', { name: 'Kites', songs });
-  await anna.post(`queues/Anna/${PHONE}`, { songs, index: 0, playing: false });
-  const queued = async () =>
-    (await older.get(`queues/Anna/${PHONE}/songs`).catch(() => [])).map(({ title }: any) => title);
-  t.same(...(await eventually(queued, ['String', 'Gust'])));
-  t.same(titlesOf((await older.get(`playlists/${id}`)).items), ['Gust', 'String']);
-  const { stars } = await older.get('stars?profile=Anna');
-  t.same(titlesOf(stars), ['Gust', 'String']);
-
-  await older.act('stars', { songs: stars.map(({ songId }: any) => songId), starred: false });
-  await older.post(`playlists/${id}/move`, { item: items[1], to: 0 });
-  await older.post(`queues/Anna/${PHONE}`, { index: 1 });
-  const current = async () => nameOf((await anna.get(`queues/Anna/${PHONE}`)).song);
-  t.same(...(await eventually(current, `Gust, ${DELUXE.album}`)));
-  t.same(
-    (await anna.get(`playlists/${id}`)).items.map(({ songId }: any) => songId),
-    songs.toReversed(),
-  );
-  t.same((await anna.get('stars?profile=Anna')).stars, []);
 });

@@ -1,12 +1,11 @@
 // `retire` only says that it is safe once the files that will be left have been read.
-import { readFile, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
-import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function laptopWith(t: Test, titles: readonly string[]): Promise<Computer> {
@@ -76,39 +75,5 @@ t.test(
     const { music: to } = await home(t);
     t.match(await nas.run('restore', '--copy-only', '--to', to), { code: 0 });
     t.strictSame(Object.values(await hashesIn(to)), good);
-  },
-);
-
-t.test(
-  `copies on ${THIRD} are read over the network, and its originals are not`,
-  { skip: releasedMissing() },
-  async (t) => {
-    const program = releasedProgram(THIRD);
-    const laptop = await laptopWith(t, ['A', 'B']);
-    const nas = await home(t);
-    const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    await startProgram(t, program, [nas.music, '--data', nas.data, '--name', 'nas', ...network]);
-    await protectedSongs(laptop, 2);
-    const chunks = (await cacheFiles(nas, '.chunks'))[0] as string;
-    const edges = (await cacheFiles(nas, '.edges'))[1] as string;
-    const read = async (): Promise<Buffer> =>
-      Buffer.concat([(await readFile(chunks)).subarray(-200_000), await readFile(edges)]);
-    const good = await read();
-    damage(chunks);
-    damage(edges, 84);
-    t.match(await leave(laptop), { code: 0, stdout: /It is safe to switch it off\.\n$/ });
-    t.ok((await read()).equals(good), 'the older computer has replaced the damaged parts');
-
-    await writeSong(nas, 'A');
-    const { catalog } = await laptop.peer.core.session();
-    await until(
-      'the older computer has an original',
-      SOON_MS,
-      () => catalog.search('', { limit: 2, offset: 0 }),
-      ({ songs }) => songs.some(({ owners }) => owners.length === 2),
-    );
-    const partly = await leave(laptop);
-    t.match(partly, { code: 0, stdout: /but 1 song could not be verified there/ });
-    t.notMatch(partly.stdout, /safe/);
   },
 );

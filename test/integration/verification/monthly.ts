@@ -10,8 +10,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const stateOf = async ({ peer }: Computer): Promise<VerificationJson> =>
@@ -85,13 +84,4 @@ t.test('turning the check off is remembered, and shown on the other computers', 
   t.type((await stateOf(laptop)).verifiedAtMs, 'number', 'verify still works, and counts as a check');
   await laptop.run('storage', '--verify');
   t.strictSame(...(await eventually(() => notVerifying(nas), [])));
-});
-
-t.test(`status names a computer that runs ${THIRD}`, { skip: releasedMissing() }, async (t) => {
-  const program = releasedProgram(THIRD);
-  const nas = await computer(t, 'nas');
-  const { music, data } = await home(t);
-  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  await startProgram(t, program, [music, '--data', data, '--name', 'attic', ...network]);
-  t.same(...(await eventually(() => notVerifying(nas), ['attic: older-release'])));
 });

@@ -41,8 +41,7 @@ t.test('a reload that is given up leaves the offline app', { skip: missing, time
   const folders = [musicFolder(study)];
   const tags = { title: 'Tone', artist: 'Nora Feld', album: ALBUM };
   writeFileSync(join(musicFolder(study), 'tone.wav'), wav({ seconds: 2, tags }));
-  const released = { folders, program: releasedProgramWithWebApp(EIGHTH) };
-  let peer = await startPeer(study, released);
+  let peer = await startPeer(study, { folders, program: releasedProgramWithWebApp(EIGHTH) });
 
   const options = { ...launchOptions(phone, browser as string), ...PHONE, reducedMotion: 'reduce' } as const;
   const context = await chromium.launchPersistentContext(join(phone.directory, 'profile'), options);
@@ -102,19 +101,5 @@ t.test('a reload that is given up leaves the offline app', { skip: missing, time
     await giveUpReload();
     await openInNewTab(oldBookmark);
     t.equal(page.url(), oldBookmark.replace('/#', '/?app#'));
-  });
-
-  await t.test('an open tab carries on when a computer of release 0.8 takes over its address', async (t) => {
-    const newBookmark = page.url();
-    await page.getByRole('link', { name: 'Home', exact: true }).tap();
-    await peer.process.kill();
-    await startPeer(study, released);
-    await lab.heal();
-    await becomes(page, HAS_NEW_APP, false);
-    await openInNewTab(newBookmark);
-    await t.resolves(page.waitForURL(oldBookmark), 'and its app understands the second address');
-
-    await leave();
-    await openInNewTab(url);
   });
 });

@@ -7,7 +7,7 @@ import t from 'tap';
 import { ChunkCache } from '../../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../../storage/open-files.ts';
 import { chunkOf, fillCache, type MadeSong, numberedSong } from '../../../fixtures/made-song.ts';
-import { releasedMissing, releasedProgram } from '../../../fixtures/released.ts';
+import { FIRST, releasedMissing, releasedProgram } from '../../../fixtures/released.ts';
 import { effort, seeded } from '../../../fixtures/effort.ts';
 
 const random = seeded(t);
@@ -40,7 +40,7 @@ async function isWhole(cache: ChunkCache, song: MadeSong): Promise<boolean> {
 
 const versions = [
   { name: 'this version', module: () => new URL('../../../../storage/cache/chunk-cache.js', import.meta.url), skip: false },
-  { name: 'the first released version', module: () => pathToFileURL(join(releasedProgram(), '../../storage/chunk-cache.js')), skip: releasedMissing() },
+  { name: 'the first released version', module: () => pathToFileURL(join(releasedProgram(FIRST), '../../storage/chunk-cache.js')), skip: releasedMissing() },
 ];
 for (const { name, module, skip } of versions) {
   t.test(`what ${name} had cached whole opens whole after kill -9, and a song that was torn can be filled up`, { skip }, async (t) => {

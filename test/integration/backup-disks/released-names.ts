@@ -3,7 +3,7 @@ import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { deletedOn, fill, inodesOn, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
-import { hashesIn } from '../../fixtures/computer.ts';
+import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
@@ -11,7 +11,7 @@ import { home } from '../../fixtures/whole-peer.ts';
 
 const skip = releasedMissing() || process.platform !== 'linux';
 
-t.test(`a disk takes turns with ${SIXTH}, and nothing is copied again`, { skip }, async (t) => {
+t.test(`two computers take turns with a disk of ${SIXTH}, and nothing is copied again`, { skip }, async (t) => {
   const first = {
     'R.E.M./Why?/1: One.flac': song(1),
     'R.E.M./Why?/1: One.lrc': '[00:01.00]Grey on grey\n',
@@ -40,17 +40,20 @@ t.test(`a disk takes turns with ${SIXTH}, and nothing is copied again`, { skip }
   }
 
   await backUp(old, 2, Object.keys(first));
+  await old.stop();
+
+  const laptop = await computer(t, 'laptop', old);
   const desk = await withMusic(t, 'desk', { 'Cafe\u0301?/3*.flac': song(3), 'Cafe\u0301?/cover.jpg': 'another one' });
   await backUp(desk, 3, ['Café_/3_.flac', 'Café_/cover.jpg']);
   await fill(desk.music, { 'Cafe\u0301?/4?.flac': song(4) });
   await desk.api.post('folders/rescan', {});
-  await backUp(old, 4, ['Café_/4?.flac']);
-  await fill(old.music, { 'R.E.M./Why?/5?.flac': song(5) });
-  await old.api.post('folders/rescan', {});
+  await backUp(laptop, 4, ['Café_/4_.flac']);
+  await fill(laptop.music, { 'R.E.M./Why?/5?.flac': song(5) });
+  await laptop.api.post('folders/rescan', {});
   await backUp(desk, 5, ['R.E.M./Why?/5_.flac']);
 
   const to = (await home(t)).music;
   t.match(await desk.run('restore', '--from', disk, '--to', to), { code: 0 });
-  t.strictSame(await hashesIn(to), { ...(await hashesIn(old.music)), ...(await hashesIn(desk.music)) });
+  t.strictSame(await hashesIn(to), { ...(await hashesIn(laptop.music)), ...(await hashesIn(desk.music)) });
   t.strictSame(await deletedOn(disk), []);
 });

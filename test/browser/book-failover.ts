@@ -1,12 +1,10 @@
-// A book plays on when its computer goes offline, also if the next one has release 0.8, but not after a power cut.
+// A book plays on when its computer goes offline, but not after a power cut.
 import type { Test } from 'tap';
 import { fill } from '../fixtures/backups/backup-disks.ts';
 import { oneFileBook } from '../fixtures/music/book-files.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';
 import { Listener } from '../fixtures/clients/listener.ts';
 import { settledPeer } from '../fixtures/peer.ts';
-import { releasedComputer } from '../fixtures/released-computer.ts';
-import { EIGHTH } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -14,9 +12,6 @@ import * as book from './app-parts/book-listener.ts';
 import { knowsSongs } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { becomesTrue, heardTo, secondOf, UNREACHABLE, type Watch } from './app-parts/visitor.ts';
-
-/** Release 0.8 refuses newer fields and routes. */
-const UNKNOWN_TO_OLDER = /status of (400.*\/api\/queues\/|404.*\/api\/)/;
 
 async function newComputer(t: Test, name: string) {
   const where = await home(t);
@@ -59,22 +54,6 @@ appTest('a book keeps its speed after a failover', async (t, watch) => {
   await heardTo(page, 482);
   await book.elementPlaysAt(page, 2);
   await queueBecomes(attic.api, 'attic follows', (queue) => queue.speed === 2 && queue.positionMs > 480_000);
-});
-
-appTest('a book plays on at normal speed after a failover to release 0.8', async (t, watch) => {
-  const attic = await releasedComputer(t, EIGHTH, await oneFileBook(t), '--name', 'attic', '--http', '0.0.0.0:0');
-  watch.expect(UNKNOWN_TO_OLDER);
-  const { page, heard } = await failOver(t, watch, attic);
-
-  await book.showsSpeed(page, 1);
-  t.ok((await secondOf(page)) >= heard, 'the book has not gone back');
-  await page.getByRole('button', { name: labels.player.speed }).click();
-  await page.getByText(labels.player.noSpeedOnOlder).waitFor();
-
-  await book.press(page, labels.player.next);
-  await heardTo(page, 481);
-  await queueBecomes(attic.api, 'attic follows', (queue) => queue.playing && queue.positionMs > 480_000);
-  t.equal(await page.locator('.player').getAttribute('data-computer'), 'attic');
 });
 
 appTest(

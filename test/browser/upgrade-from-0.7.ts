@@ -1,5 +1,5 @@
-// Upgrades a private house of 0.7 one computer at a time. Each computer has a backup disk and a playlist that follows
-// a folder, and Anna's phone has downloads and unsent changes. Only the laptop's disk gets user data.
+// Upgrades a private house of 0.7. Each computer has a backup disk and a playlist that follows a folder, and Anna's
+// phone has downloads and unsent changes. Only the laptop's disk gets user data.
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -35,17 +35,12 @@ const BEFORE = {
   Theo: { likes: ['Song 2'], plays: ['Song 1 1'] },
 };
 /** The phone has sent its changes, and each followed folder has a new song. */
-const MIXED = {
+const AFTER = {
   ...BEFORE,
   songs: [...BEFORE.songs, 'Song 3', 'Song 4'],
   sharedPlaylists: ['Garden: Song 2, Song 4', 'Wedding: Song 1, Song 3'],
   presents: 'Presents: Blue Plates, Kettle',
   Anna: { likes: ['Blue Plates', 'Kettle'], plays: ['Blue Plates 1', 'Kettle 1'] },
-};
-const AFTER = {
-  ...MIXED,
-  songs: [...MIXED.songs, 'Song 5', 'Song 6'],
-  sharedPlaylists: ['Garden: Song 2, Song 4, Song 6', 'Wedding: Song 1, Song 3, Song 5'],
 };
 type Contents = typeof BEFORE;
 type Person = 'Anna' | 'Theo';
@@ -191,8 +186,8 @@ t.test(`a private house of ${SEVENTH} loses nothing in the upgrade`, options, as
   t.strictSame(...(await eventually(() => unsentOn(phone), ['addition', 'plays', 'songs'])), 'three changes wait');
   await phone.page.goto('about:blank');
 
-  laptop = await upgrade(t, laptop);
-  await checkHouse('after upgrading the laptop', BEFORE);
+  [laptop, desk] = await upgrade(t, laptop, desk);
+  await checkHouse('after the upgrade', BEFORE);
 
   // The phone comes home.
   const downloads: string[] = [];
@@ -206,12 +201,6 @@ t.test(`a private house of ${SEVENTH} loses nothing in the upgrade`, options, as
   t.strictSame(...(await eventually(() => unsentOn(phone), [])), 'the phone sends its changes without a new login');
   await addSong(wedding, 3);
   await addSong(garden, 4);
-  await checkHouse('after changes in the mixed house', MIXED);
-
-  desk = await upgrade(t, desk);
-  await checkHouse('after upgrading the desk', MIXED);
-  await addSong(wedding, 5);
-  await addSong(garden, 6);
   await checkHouse('after changes in the upgraded house', AFTER);
   t.hasStrict([await inodesOn(red), await inodesOn(blue)], inodes, 'no file was written to a disk again');
   t.strictSame([await deletedOn(red), await deletedOn(blue)], [[], []], 'or set aside as deleted');

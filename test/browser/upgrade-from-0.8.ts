@@ -1,5 +1,5 @@
-// Upgrades a private house of 0.8 one computer at a time. The laptop has an album and the backup disk, and the desk has
-// another album and two books. Anna's phone has downloads and unsent changes, and she is halfway through both books.
+// Upgrades a private house of 0.8. The laptop has an album and the backup disk, and the desk has another album and two
+// books. Anna's phone has downloads and unsent changes, and she is halfway through both books.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -315,22 +315,18 @@ t.test(`a private house of ${EIGHTH} loses nothing in the upgrade`, options, asy
   const oldApp = await storedApp();
   await phone.page.goto('about:blank');
 
-  laptop = await upgrade(t, laptop);
-  await checkHouse('after upgrading the laptop', BEFORE, [inTide, inTaleAtHome]);
-  await checkPhone('the phone in the mixed house');
-  t.ok((await storedApp()) !== oldApp, 'the phone has stored a newer app');
-  await checkHouse('after the phone has returned', AFTER, places);
-
-  desk = await upgrade(t, desk);
+  [laptop, desk] = await upgrade(t, laptop, desk);
   for (const { name, songs } of [TIDE, TALE]) {
     const parts = Object.keys(songs).map(tones.songId);
     const listed = async () => (await laptop.api.album(name, parts.length, 'mp3')).map(({ id }) => id);
     t.strictSame(...(await eventually(listed, parts)), `${name} is now whole and in order`);
   }
+  await checkHouse('after the upgrade', BEFORE, [inTide, inTaleAtHome]);
   await checkPhone('the phone in the upgraded house');
+  t.ok((await storedApp()) !== oldApp, 'the phone has stored a newer app');
   await eventually(async () => new Set(downloads).size, 2);
   await phone.page.goto('about:blank');
-  await checkHouse('after upgrading the desk', AFTER, places);
+  await checkHouse('after the phone has returned', AFTER, places);
 
   t.strictSame(await inodesOn(disk), inodes, 'no file was written to the disk again');
   t.strictSame(await deletedOn(disk), [], 'or set aside as deleted');

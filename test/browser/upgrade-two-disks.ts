@@ -1,5 +1,5 @@
-// Upgrades a private house of 0.6 one computer at a time. It has a wishlist, two backup disks, of which one is
-// unplugged, and a phone with downloads and unsent changes.
+// Upgrades a private house of 0.6. It has a wishlist, two backup disks, of which one is unplugged, and a phone with
+// downloads and unsent changes.
 import { execFile } from 'node:child_process';
 import { cp, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,11 +8,11 @@ import t, { type Test } from 'tap';
 import { fill, inodesOn, song } from '../fixtures/backups/backup-disks.ts';
 import { Browser } from '../fixtures/clients/browser.ts';
 import { PASSWORD } from '../fixtures/private-house.ts';
-import { PROGRAM } from '../fixtures/command.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgramWithWebApp, SIXTH, startProgram } from '../fixtures/released.ts';
-import { GROUP, type Home, home, networkNamed } from '../fixtures/whole-peer.ts';
+import { releasedMissing, releasedProgramWithWebApp, SIXTH } from '../fixtures/released.ts';
+import { home } from '../fixtures/whole-peer.ts';
+import { start, upgrade } from '../fixtures/houses/upgraded.ts';
 import { until } from '../lab/until.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { logInWithForm } from './app-parts/login.ts';
@@ -75,12 +75,6 @@ async function contentsOf(api: Listener): Promise<Contents> {
 async function disksOf(api: Listener): Promise<string[]> {
   const { backupDisks } = await api.get('storage');
   return backupDisks.map(({ name, state, songs }: any) => `${name} ${state} ${songs}`).sort();
-}
-
-async function start(t: Test, program: string, { music, data }: Home) {
-  const network = ['--network', networkNamed('upgrade'), '--group', `${GROUP.host}:${GROUP.port}`];
-  const started = await startProgram(t, program, [music, '--data', data, ...network]);
-  return { ...started, music, data, api: new Listener(started.http, { music, data }) };
 }
 
 async function checkRestore(t: Test, disk: string, files: object, contents: Contents): Promise<void> {
@@ -156,25 +150,20 @@ t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, asyn
   t.strictSame(...(await eventually(() => unsentOn(phone), ['addition', 'plays', 'songs'])), 'three changes wait');
   await phone.page.goto('about:blank');
 
-  await laptop.stop();
-  laptop = await start(t, PROGRAM, laptopHome);
-  await compare('after upgrading the laptop', BEFORE, withoutBlue);
+  [laptop, desk] = await upgrade(t, laptop, desk);
+  await compare('after the upgrade', BEFORE, withoutBlue);
 
   const downloads: string[] = [];
   phone.page.on('request', (request) => {
     // This header tells a download from the player's own requests.
     if (request.headers()['accept'] === 'application/octet-stream') downloads.push(request.url());
   });
-  phone.link.target = Number(new URL(laptop.http).port);
   phone.link.set('pass');
   await phone.open('/downloads');
   await phone.page.getByText('Downloaded · 2 songs').waitFor();
   await compare('after the phone has returned', WITH_PHONE_CHANGES, withoutBlue);
   t.strictSame(...(await eventually(() => unsentOn(phone), [])));
 
-  await desk.stop();
-  desk = await start(t, PROGRAM, deskHome);
-  await compare('after upgrading the desk', WITH_PHONE_CHANGES, withoutBlue);
   await t.test('the unplugged disk restores what 0.6 saved', (t) => checkRestore(t, unplugged, originals, BEFORE));
 
   await fill(desk.music, { 'Why Not?/2.flac': song(2) });

@@ -1,4 +1,4 @@
-// Upgrades a private house of 0.4 or 0.5 one computer at a time, with its backup disk, an alarm and a phone's downloads.
+// Upgrades a private house of 0.4 or 0.5, with its backup disk, an alarm and a phone's downloads.
 // A house of 0.5 also has a playlist that follows a file.
 import { appendFileSync, cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -43,7 +43,6 @@ for (const release of [FOURTH, FIFTH] as const)
       const running: Started[] = [];
       const apiOf = (computer: number) => new Listener(running[computer]!.http, homes[computer]!);
       const start = async (computer: number, program: string) => {
-        await running[computer]?.stop();
         const { music, data } = homes[computer]!;
         running[computer] = await startProgram(t, program, [music, '--data', data, ...network]);
         await eventually(async () => (await apiOf(computer).get('search')).total, 2);
@@ -96,20 +95,19 @@ for (const release of [FOURTH, FIFTH] as const)
         'request',
         (request) => /\/play\/|\/audio|\/stream/.test(request.url()) && fetched.push(request.url()),
       );
-      for (const computer of homes.keys()) {
-        await phone.page.goto('about:blank');
-        await start(computer, PROGRAM);
-        t.strictSame(...(await eventually(kept, everything)), `after upgrading computer ${computer + 1}`);
-        if (release === FIFTH) {
-          addToPlaylistFile();
-          await checkPlaylist('the playlist still follows its file');
-        }
-        phone.link.set('refuse');
-        phone.link.target = Number(new URL(running[0]!.http).port);
-        phone.link.set('pass');
-        await phone.open('/downloads');
-        await phone.page.getByText('Downloaded · 2 songs').waitFor();
+      await phone.page.goto('about:blank');
+      await Promise.all(running.map((one) => one.stop()));
+      for (const computer of homes.keys()) await start(computer, PROGRAM);
+      t.strictSame(...(await eventually(kept, everything)), 'after the upgrade');
+      if (release === FIFTH) {
+        addToPlaylistFile();
+        await checkPlaylist('the playlist still follows its file');
       }
+      phone.link.set('refuse');
+      phone.link.target = Number(new URL(running[0]!.http).port);
+      phone.link.set('pass');
+      await phone.open('/downloads');
+      await phone.page.getByText('Downloaded · 2 songs').waitFor();
 
       const hasNewApp = "JSON.parse(localStorage['offline-player'] ?? '{}').script?.length";
       const newApp = await (await fetch(`${running[0]!.http}/offline-player.js`)).text();

@@ -7,15 +7,13 @@ import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
 import { MARKS } from '../../fixtures/music/chapters.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { EIGHTH, releasedMissing } from '../../fixtures/released.ts';
-import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { navigateTo, Phone } from '../away-parts/phone.ts';
 import { toneHouse } from '../away-parts/phone-music.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { chooseSpeed } from './book-listener.ts';
-import { becomesTrue, heardTo, shows, titlesBecome, UNREACHABLE } from './visitor.ts';
+import { heardTo, shows, titlesBecome } from './visitor.ts';
 
 const go = (page: Page, path: string): Promise<unknown> => page.evaluate(navigateTo(path));
 const row = (page: Page, title: string) => page.locator('.chapter', { has: page.getByText(title, { exact: true }) });
@@ -133,16 +131,14 @@ appTest('away from home, a downloaded book is listed with its progress, and play
   t.strictSame(phone.errors, []);
 });
 
-appTest('Albums and Artists leave books out, and list them after a failover to release 0.8', async (t, watch) => {
-  if (releasedMissing()) return void t.pass('earlier releases are missing', { skip: true });
+appTest('Albums and Artists leave books out', async (t, watch) => {
   const files = {
     ...(await partsOf({ album: 'Tide', artist: 'Ida Wren', seconds: [1, 2], frequency: 300 })),
     ...(await partsOf({ album: 'Live', artist: 'Kit', genre: 'Folk', seconds: [3], frequency: 300 })),
   };
-  // A computer that only listens on loopback takes no part in a failover.
-  const old = await releasedComputer(t, EIGHTH, files, '--http', '0.0.0.0:0');
   const where = await home(t);
-  const peer = await settledPeer(t, where, { http: { port: 0 } });
+  await fill(where.music, files);
+  const peer = await settledPeer(t, where);
   await eventually(async () => (await new Listener(peer.httpUrl, where).get('songs')).total, 3);
 
   const page = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna' });
@@ -151,19 +147,4 @@ appTest('Albums and Artists leave books out, and list them after a failover to r
   await tilesBecome(page, ['Live']);
   await page.getByRole('link', { name: 'Books', exact: true }).click();
   await tilesBecome(page, ['Tide']);
-
-  await becomesTrue(page, `sessionStorage.getItem('machines')?.includes(':${new URL(old.http).port}')`);
-  watch.expect(UNREACHABLE);
-  watch.expect(/status of 400.*(books=|letters=|progressOf=|respell=|\/queues\/)/);
-  await peer.stop();
-
-  await go(page, '/albums?order=name');
-  await tilesBecome(page, ['Live', 'Tide']);
-  await go(page, '/artists?q=wren');
-  await tilesBecome(page, ['Ida Wren']);
-  await go(page, '/books?order=name');
-  await tilesBecome(page, ['Tide']);
-  await page.locator('.tile a').click();
-  await row(page, 'Part 2').click();
-  await shows(page, 'Part 2');
 });

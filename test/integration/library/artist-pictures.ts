@@ -1,4 +1,4 @@
-// Artists' pictures between whole peers: copies, restores, music apps, and a computer with release 0.4.
+// Artists' pictures between whole peers: copies, restores and music apps.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';

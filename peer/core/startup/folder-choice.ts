@@ -6,7 +6,7 @@ import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { lookUpFolder, lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
-import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
+import { inferRoots } from '../migrations/infer-roots.ts';
 import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';
 import type { StartSettings } from '../settings/settings-format.ts';
 

@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import type { StartSettings } from '../../../peer/core/settings/settings-format.ts';
 import { planStart, type StartRequest } from '../../../peer/core/startup/start-plan.ts';
-import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
+import { inferRoots } from '../../../peer/core/migrations/infer-roots.ts';
 import { stall } from '../../fixtures/faults/faulty-disk.ts';
 
 /** A disk with music files, of which `shared` are known from an earlier run. */

@@ -6,10 +6,10 @@ import { homedir } from 'node:os';
 import { dirname } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
-import { entriesOf } from '../../gate/entries.ts';
-import { gateOf, withGate } from '../../gate/gates.ts';
-import { isBelow } from './folder-look.ts';
-import { deviceOf, identityOf, listFolder, type Listing, statOf } from './folder.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
+import { gateOf, withGate } from '../../../storage/gate/gates.ts';
+import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import { deviceOf, identityOf, listFolder, type Listing, statOf } from '../../../storage/scanner/folders/folder.ts';
 
 /** A folder with more subfolders than this is assumed to hold music, rather than searched to the end. */
 const SEARCHED_FOLDERS_MAX = 200;

@@ -1,7 +1,7 @@
 // Opens what a peer needs of its machine before it can meet anybody: the data folder with the settings in it, the
 // network to be in, and a port.
 import type { Unicast } from '../../discovery/unicast.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork, storeOf } from '../../lib/crypto/network-key.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
@@ -11,6 +11,7 @@ import { DatabaseHealth } from '../recovery/database-health.ts';
 import { isRecoveryRequested, readNote, type RecoveryNote, replaceDatabase } from '../recovery/database/replace.ts';
 import { Known } from '../transport/known-peers.ts';
 import { openPort } from '../transport/ports.ts';
+import { migrateFormerKeys } from './migrations/former-keys.ts';
 import { FormerNetworks } from './networks/former.ts';
 import type { PeerOptions } from './options.ts';
 import { Settings } from './settings/settings.ts';
@@ -57,7 +58,7 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   const network = await chooseNetwork(options, settings);
   const known = await Known.open(database);
   const former = new FormerNetworks({ database, clock, known, self: () => settings.identity.peer });
-  if (!settings.lookedBack) await lookBack(settings, former);
+  await migrateFormerKeys(settings, former);
   await settings.saveNetwork(network);
 
   const unicast = await openPort({ wanted: port, remembered: settings.port });
@@ -82,12 +83,4 @@ async function chooseNetwork({ network, networkKey, log }: PeerOptions, settings
   }
   if (network !== undefined && network !== last?.name) return settings.openNetworks(network)[0];
   return last ?? openNetwork(DEFAULT_NETWORK_NAME);
-}
-
-/** Finds the data that earlier versions left under other keys of this network, and saves it as moves to carry out. The
- *  setting `lookedBack` makes this run once. */
-async function lookBack(settings: Settings, former: FormerNetworks): Promise<void> {
-  const { network: last } = settings;
-  const keys = last && { here: storeOf(last), open: storeOf(openNetwork(last.name)) };
-  await settings.addMoves(keys ? await former.leftByEarlierVersions(keys) : [], { lookedBack: true });
 }

@@ -45,7 +45,7 @@ export interface FormerNetworksOptions {
 }
 
 /** The state of a former network. */
-interface FormerState {
+export interface FormerState {
   /** The hash of its key. */
   readonly key: string;
   readonly store: OperationStore;
@@ -127,7 +127,7 @@ export class FormerNetworks {
       // The introductions are written first, so that a copy that is repeated after a kill recognises the same people.
       const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);
       if (introductions.length > 0) await here.replica.write(introductions);
-      const isNew = await retell((await this.#inspect(from)).store, here, { transfer, songs });
+      const isNew = await retell((await this.inspect(from)).store, here, { transfer, songs });
       return isNew ? countUserData(source.people, transfer) : undefined;
     } finally {
       await here.replica.close();
@@ -169,25 +169,25 @@ export class FormerNetworks {
   }
 
   async #hasAccounts(key: string): Promise<boolean> {
-    const { store } = await this.#inspect(key);
+    const { store } = await this.inspect(key);
     for await (const kind of store.kinds()) if (ACCOUNT_KINDS.has(kind)) return true;
     return false;
   }
 
   async #hasRestrictions(key: string): Promise<boolean> {
-    const settings = await privacySettingsIn((await this.#inspect(key)).store);
+    const settings = await privacySettingsIn((await this.inspect(key)).store);
     return [...settings.values()].some(({ level }) => level > 0);
   }
 
   /** The user data under a key. This writes nothing, so it may run beside a move. */
   async read(key: string): Promise<NetworkData & Pick<FormerState, 'others'>> {
-    const { store, others } = await this.#inspect(key);
+    const { store, others } = await this.inspect(key);
     return { ...(await readPeople({ store })), others };
   }
 
   /** Counts the accounts under a key, without the removed ones. */
   async accounts(key: string): Promise<number> {
-    const { store } = await this.#inspect(key);
+    const { store } = await this.inspect(key);
     const accounts = new Set<string>();
     for await (const operations of store.registers('account/'))
       for (const { key: account, value } of operations) if (value) accounts.add(idIn(account));
@@ -199,8 +199,8 @@ export class FormerNetworks {
   /** States under other keys that belong to the same network as `here`: both have a network id in common.
    *  @param open the key that this house had while it was open */
   async ofOneNetwork(here: string, open?: string): Promise<readonly FoundState[]> {
-    const current = await this.#withMembers(await this.#inspect(here), open);
-    const all = await this.#all({ except: [here] });
+    const current = await this.#withMembers(await this.inspect(here), open);
+    const all = await this.all({ except: [here] });
     const related = await Promise.all(
       all.filter((former) => intersects(former.networks, current.networks)).map((former) => this.#withMembers(former)),
     );
@@ -232,7 +232,7 @@ export class FormerNetworks {
   /** Finds the store of the open network with this id, or creates it.
    *  @param known the open networks of that name that this computer has been in */
   async openWithId(id: NetworkId, known: readonly [Network, ...Network[]]): Promise<Network> {
-    for (const network of known) if ((await this.#inspect(storeOf(network))).networks.has(id)) return network;
+    for (const network of known) if ((await this.inspect(storeOf(network))).networks.has(id)) return network;
 
     const store = randomBytes(NETWORK_HASH_BYTES).toString('hex');
     const { replica } = await this.#open(store);
@@ -246,45 +246,20 @@ export class FormerNetworks {
     { open, machines }: { readonly open: readonly string[]; readonly machines: Iterable<PeerId> },
   ): Promise<boolean> {
     const others = [...machines].filter((peer) => peer !== this.#options.self());
-    return (await this.#all({ except: open })).some(
+    return (await this.all({ except: open })).some(
       (former) => former.networks.has(network) && others.every((peer) => former.others.has(peer)),
     );
   }
 
-  /** States that earlier versions left behind when this house closed its network. Earlier versions drew a new network
-   *  id then, and did not record the change. So the machines that wrote in a state decide whether it belongs here:
-   *
-   *  - An open network's state belongs here if nobody else has written here yet, or if another machine wrote in both.
-   *  - Another closed network's state may be that of friends. So it belongs here only if all machines that wrote there
-   *    write here too.
-   *  - Nothing moves into an open network by itself.
-   *
-   *  @param open hash of the open key of this name */
-  async leftByEarlierVersions({
-    here,
-    open,
-  }: {
-    readonly here: string;
-    readonly open: string;
-  }): Promise<readonly Move[]> {
-    if (here === open) return [];
-    const { others } = await this.#inspect(here);
-    const isOurs = (former: FormerState): boolean =>
-      former.key === open
-        ? others.size === 0 || intersects(former.others, others)
-        : former.others.size > 0 && [...former.others].every((peer) => others.has(peer));
-    return (await this.#all({ except: [here] })).filter(isOurs).map(({ key }) => ({ from: key, to: here }));
-  }
-
   /** All former states except some. Empty and unreadable states are skipped. */
-  async #all({ except }: { readonly except: readonly string[] }): Promise<readonly FormerState[]> {
+  async all({ except }: { readonly except: readonly string[] }): Promise<readonly FormerState[]> {
     const keys = (await keysWithState(this.#options.database)).filter((key) => !except.includes(key));
-    const all = await Promise.all(keys.map((key) => this.#inspect(key).catch(() => undefined)));
+    const all = await Promise.all(keys.map((key) => this.inspect(key).catch(() => undefined)));
     return all.flatMap((former) => (former && !former.isEmpty ? former : []));
   }
 
   /** Reads a state's network ids and writers, without opening a replica. */
-  async #inspect(key: string): Promise<FormerState & { readonly isEmpty: boolean }> {
+  async inspect(key: string): Promise<FormerState & { readonly isEmpty: boolean }> {
     const { database, self } = this.#options;
     const store = new OperationStore(database, await stateOf(database, key));
     const { network, united, vectors } = await store.look();
@@ -323,7 +298,7 @@ const dataOf = ({ store, replica }: OfflineState): Promise<NetworkData> =>
 
 const idIn = (key: string): string => key.split('/')[1] ?? '';
 
-function intersects<T>(some: ReadonlySet<T>, others: ReadonlySet<T>): boolean {
+export function intersects<T>(some: ReadonlySet<T>, others: ReadonlySet<T>): boolean {
   for (const one of some) if (others.has(one)) return true;
   return false;
 }

@@ -7,6 +7,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { COPIES, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
+import { leftUnderFormerKeys } from '../../../peer/core/migrations/former-keys.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
@@ -375,12 +376,12 @@ t.test('versions before left networks of this house behind, and of others', asyn
     await disk.write(from, OTHER, ...there.map((self) => [self, holdings(1)] as const));
     await disk.write(CLOSED, HOUSE, ...here.map((self) => [self, holdings(1)] as const));
     t.same(
-      await disk.former.leftByEarlierVersions({ here: CLOSED, open: OPEN }),
+      await leftUnderFormerKeys(disk.former, { here: CLOSED, open: OPEN }),
       ours ? [{ from, to: CLOSED }] : [],
       says,
     );
     t.same(
-      await disk.former.leftByEarlierVersions({ here: OPEN, open: OPEN }),
+      await leftUnderFormerKeys(disk.former, { here: OPEN, open: OPEN }),
       [],
       'into an open network nothing goes by itself',
     );

@@ -6,7 +6,7 @@ import { randomId } from '../../../lib/ids.ts';
 import { BACKUP_ROOT } from '../../../storage/backup-disk/layout.ts';
 import { diskNameOf, NEW_DISK, type StoredDisk } from '../../backup-disks/disk-record.ts';
 import { cacheModeOf } from '../../backup-disks/storage-mode.ts';
-import type { Settings } from './settings.ts';
+import type { Settings } from '../settings/settings.ts';
 
 /** @param house the hash of the network's key */
 export async function migrateFullCopy(settings: Settings, house: string): Promise<void> {

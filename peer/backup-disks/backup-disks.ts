@@ -252,7 +252,7 @@ export class BackupDisks extends EventEmitter<Events> {
   async load(): Promise<void> {
     await this.known.load();
     await this.shared.load();
-    for (const disk of this.known.stored) await this.reports.inventories.load(disk);
+    for (const { id } of this.known.stored) await this.reports.inventories.load(id);
     await unlessStalled(this.#looking.runNow());
     await this.copies.resume(this.connected);
   }

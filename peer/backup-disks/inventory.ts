@@ -3,7 +3,6 @@
 //     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too, or null]
 //     <id> payloads   the ids of its audio, joined
 //     <id> unknown    the ids of its songs that the library never had, joined
-import { dirname } from 'node:path';
 import { checker } from '../../lib/check.ts';
 import { hex } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -11,9 +10,7 @@ import { type Database, section, type Section, written } from '../../storage/dat
 import type { Disk } from '../../storage/disks/disk.ts';
 import { diskField } from '../copies/protection/layout-register.ts';
 import { readable } from '../user-data/base/merge.ts';
-import type { StoredDisk } from './disk-record.ts';
 import type { Separation } from './separation.ts';
-import { isUnconverted } from './storage-mode.ts';
 
 export interface Inventory {
   /** The drive, with its ids hashed as in the register of a computer's disks (layout-register.ts). */
@@ -52,17 +49,13 @@ export class Inventories {
     this.#loaded.set(id, inventory);
   }
 
-  /** Release 0.5 had one disk, whose rows have no id. Without usable rows, a disk counts for nothing until it returns. */
-  async load(disk: StoredDisk): Promise<void> {
-    const { id, root } = disk;
-    const isFormer = isUnconverted(disk);
-    const [record, ids] = await this.#rows.getMany(isFormer ? ['disk', 'payloads'] : [id, `${id} payloads`]);
+  /** Without usable rows, a disk counts for nothing until it returns. */
+  async load(id: string): Promise<void> {
+    const [record, ids, unknown] = await this.#rows.getMany([id, `${id} payloads`, `${id} unknown`]);
     if (!record || !ids) return;
-    const [unknown] = await this.#rows.getMany([`${id} unknown`]);
-    const inventory = readable(record, (value): Inventory | undefined => {
+
+    const inventory = readable(record, (value): Inventory => {
       const [completeAtMs, seenAtMs, drive, isSameDisk] = check.list(JSON.parse(Buffer.from(value).toString()), 4);
-      // Release 0.5 put the folder in the first field, and its rows outlived the choice of another disk.
-      if (isFormer && dirname(String(completeAtMs)) !== dirname(root)) return undefined;
       return {
         drive: diskField.decode(drive),
         separation: isSameDisk === null ? 'unknown' : isSameDisk ? 'same' : 'separate',

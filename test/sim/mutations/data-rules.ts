@@ -25,9 +25,9 @@ export const DATA_RULES: readonly Mutation[] = [
     why: "The previous disk's record counts for a newly chosen folder.",
     patches: [
       {
-        file: 'peer/backup-disks/inventory.js',
-        find: 'dirname(String(completeAtMs)) !== dirname(root)',
-        replace: 'false',
+        file: 'peer/core/migrations/disk-inventory.js',
+        find: 'dirname(each.root) === dirname(folder)',
+        replace: 'true',
       },
     ],
     trace: { file: 'backup-disks/reports', claim: 'count for a newly chosen folder' },

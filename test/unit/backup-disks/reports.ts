@@ -8,6 +8,7 @@ import type { KnownDisks } from '../../../peer/backup-disks/known-disks.ts';
 import { DiskReports } from '../../../peer/backup-disks/reports.ts';
 import { UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
 import { diskField, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
+import { migrateDiskInventory } from '../../../peer/core/migrations/disk-inventory.ts';
 import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
@@ -19,7 +20,13 @@ import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 const self = contentId<PeerId>('peer');
 const ONLY_HERE = { owners: [self], copiers: [] };
 const SONG = file('Heron');
-const RED: StoredDisk = { ...NEW_DISK, id: contentId('red'), root: '/media/red/spotify-peer backup', turn: 1 };
+const RED: StoredDisk = {
+  ...NEW_DISK,
+  id: contentId('red'),
+  library: contentId('library'),
+  root: '/media/red/spotify-peer backup',
+  turn: 1,
+};
 
 const driveNamed = (id: string) => ({ ids: [id], isShare: false });
 
@@ -60,7 +67,7 @@ async function laptop(t: Test) {
       connected: new Map(),
       unusable: new Map(),
     });
-    await reports.inventories.load(disk);
+    await reports.inventories.load(disk.id);
     await reports.count();
     return reports;
   }
@@ -111,8 +118,17 @@ t.test("the record of release 0.5 doesn't count for a newly chosen folder", asyn
   ];
   await rows.put('disk', Buffer.from(JSON.stringify(record)));
   await rows.put('payloads', Buffer.from(SONG.payload, 'hex'));
-  t.equal(await safeSongs({ ...RED, turn: 0 }), 1);
-  t.equal(await safeSongs({ ...RED, turn: 0, root: '/media/blue/spotify-peer backup' }), 0);
+  const afterMigration = async (disk: StoredDisk): Promise<number> => {
+    await migrateDiskInventory(database, { disks: [disk] });
+    return safeSongs(disk);
+  };
+
+  t.equal(await afterMigration({ ...RED, turn: 0, root: '/media/blue/spotify-peer backup' }), 0);
+  t.equal(await afterMigration(RED), 0, 'nor for a disk that has been converted');
+  t.equal(await afterMigration({ ...RED, turn: 0, isForgotten: true, id: contentId('forgotten') }), 0);
+  t.equal(await afterMigration({ ...RED, turn: 0 }), 1);
+  t.equal(await afterMigration({ ...RED, turn: 0 }), 1, 'at the next start too');
+  t.equal(await afterMigration({ ...RED, turn: 0, id: contentId('next') }), 0, 'but not for the next disk there');
 });
 
 t.test('an unplugged disk stops protecting songs after 30 days', async (t) => {

@@ -34,7 +34,7 @@ const UNNAMED_ROTATIONS = 5;
 const SPEAK_SPACING_MS: Millis = 20;
 /** The quick say once more what has changed, as it may have been lost: what nobody has heard of nobody finds. */
 const SPEAK_AGAIN_MS: Millis = 100;
-/** A beat that is due so soon is said in the place of a pulse: half of QUICK_EVERY_MS, as it could as well be said with the next. */
+/** A beat that is due so soon is said in the place of a pulse: half of the active pace's pulseMs, as it could as well be said with the next. */
 const SOON_MS: Millis = 150;
 
 /** @param dueAt when it is later than now, the beat is said early and stands for the one that is due then */

@@ -189,8 +189,6 @@ export type Effect =
 export const NEVER = Number.NEGATIVE_INFINITY;
 /** The slowest beat of those without a role in a network of up to 20, and of whom nothing is known yet. */
 export const BEAT_EVERY_MS: Millis = PACE_TIMES.active.heartbeatMs;
-/** Of the coordinator and of holders of roles, whose silent death is to be noticed within two seconds. */
-export const QUICK_EVERY_MS: Millis = PACE_TIMES.active.pulseMs;
 /** Between LANs. Each distant member then costs about 0.2 MB an hour, and its silent death is noticed within a
  *  minute. */
 export const DISTANT_EVERY_MS: Millis = 10_000;

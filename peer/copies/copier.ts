@@ -4,6 +4,7 @@
 // A pure machine: one song
 // at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it.
 // The next song starts while the last ones are still being flushed to disk.
+import { LRUCache } from 'lru-cache';
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -73,7 +74,7 @@ interface Queued {
 export class Copier {
   /** One for each payload, in the order in which they came. */
   readonly #queue = new Map<PayloadId, Queued>();
-  readonly #refused = new Map<PayloadId, Millis>();
+  readonly #refused = new LRUCache<PayloadId, Millis>({ max: REFUSED_MAX });
   #fetching: Queued | undefined;
   readonly #saving = new Map<PayloadId, Queued>();
   #calledOff = false;
@@ -126,7 +127,7 @@ export class Copier {
 
   /** Was it given up a while ago? */
   #refuses(payload: PayloadId, now: Millis): boolean {
-    return (this.#refused.get(payload) ?? 0) > now;
+    return (this.#refused.peek(payload) ?? 0) > now;
   }
 
   /** Songs that are still taken for others, what somebody leaves with not counted. */
@@ -193,7 +194,7 @@ export class Copier {
           this.#queue.set(input.payload, { ...failed, failures, notBefore: now + Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** (failures - 1)) });
           return this.#next(now);
         }
-        if (!input.blameless) this.#refuse(input.payload, now);
+        if (!input.blameless) this.#refused.set(input.payload, now + REFUSED_MS);
         return [{ kind: 'gaveUp', job: failed.job }, ...this.#next(now)];
       }
       case 'expired':
@@ -237,12 +238,6 @@ export class Copier {
     this.#fetching = undefined;
     this.#calledOff = false;
     return ended;
-  }
-
-  #refuse(payload: PayloadId, now: Millis): void {
-    this.#refused.delete(payload);
-    this.#refused.set(payload, now + REFUSED_MS);
-    if (this.#refused.size > REFUSED_MAX) this.#refused.delete(this.#refused.keys().next().value as PayloadId);
   }
 
   #next(now: Millis): CopierEffect[] {

@@ -1,5 +1,6 @@
 // Caches for values that take a pass over the library to build. When the library has changed, a value catches up with
 // the changes on its next use.
+import { LRUCache } from 'lru-cache';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 
@@ -19,10 +20,10 @@ export function following<T>(follower: Follower<T>): (library: Library) => T {
 
 /** Keeps a value for each library and key. Keys come from requests, so only the most recently used values are kept. */
 export function followingByKey<T>(keysMax: number): (library: Library, key: string, follower: Follower<T>) => T {
-  const all = new WeakMap<Library, Map<string, { readonly version: number; readonly value: T }>>();
+  const all = new WeakMap<Library, LRUCache<string, { readonly version: number; readonly value: T }>>();
   return (library, key, { build, update }) => {
     let values = all.get(library);
-    if (values === undefined) all.set(library, (values = new Map()));
+    if (values === undefined) all.set(library, (values = new LRUCache({ max: keysMax })));
     let known = values.get(key);
     values.delete(key);
     if (known?.version !== library.version) {
@@ -31,7 +32,6 @@ export function followingByKey<T>(keysMax: number): (library: Library, key: stri
       known = { version: library.version, value };
     }
     values.set(key, known);
-    if (values.size > keysMax) values.delete(values.keys().next().value as string);
     return known.value;
   };
 }

@@ -71,7 +71,7 @@ export class DatesAdded {
     const recorded = Number(await readFile(record, 'utf8').catch(() => 0));
     if (recorded > 0) return recorded;
 
-    // Releases before 0.6 kept no record.
+    // A folder may have songs but no record: it replaces folders inside it, or a release before 0.6 shared it.
     for await (const { path, description } of files.all()) if (description && isBelow(root, path)) return 0;
 
     const now = Math.round(clock.wall());

@@ -15,6 +15,7 @@ import { Browser } from '../build/test/fixtures/clients/browser.js';
 import { release as edition } from '../build/test/fixtures/lookup/releases.js';
 import { lookupServices } from '../build/test/fixtures/lookup/services.js';
 import {
+  EIGHTH,
   FIFTH,
   FIRST,
   FOURTH,
@@ -58,6 +59,7 @@ const hasFormat5 = hasFormat4 && release !== FOURTH;
 const hasFormat6 = hasFormat5 && release !== FIFTH;
 const hasFormat7 = hasFormat6 && release !== SIXTH;
 const hasFormat8 = hasFormat7 && release !== SEVENTH;
+const hasFormat9 = hasFormat8 && release !== EIGHTH;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = [
@@ -369,10 +371,10 @@ async function addFullCopy({ ask }) {
   );
 }
 
-async function saveBackup({ http, authorization }) {
+async function saveBackup({ http, authorization }, name = 'backup.jsonl.gz') {
   const backup = await fetch(`${http}/api/backup`, { headers: { authorization } });
   if (!backup.ok) throw new Error(`backup: ${await backup.text()}`);
-  writeFileSync(join(HOME, 'backup.jsonl.gz'), Buffer.from(await backup.arrayBuffer()));
+  writeFileSync(join(HOME, name), Buffer.from(await backup.arrayBuffer()));
 }
 
 /** Adds accounts, tag corrections and a shared queue. The app passwords that it issued go into app-passwords.json. */
@@ -420,12 +422,55 @@ await Promise.any(underWay);
 killed.kill();
 await Promise.allSettled(underWay);
 
+// --- a house of its own, with a book
+
+if (hasFormat9) await addFormat9Data();
+
+/** Only the file names give the order of the parts. Nora has finished the first, and is hearing the second faster. */
+async function addFormat9Data() {
+  const folder = join(musicOf('study'), 'Fenland');
+  mkdirSync(folder, { recursive: true });
+  const tags = { title: 'Fenland', artist: 'Ida Wren', album: 'Fenland', genre: 'Audiobook' };
+  for (const part of [1, 2, 10])
+    writeFileSync(
+      join(folder, `Part ${part}.opus`),
+      opus({ seconds: part === 2 ? 13 : 2, frequency: 1_000 + part, tags }),
+    );
+
+  const study = await start('study');
+  const { ask } = study;
+  const found = await until(
+    () => ask('search'),
+    ({ total }) => total === 3,
+  );
+  const parts = (await ask(`albums/${found.songs[0].albumId}`)).tracks.map(({ id }) => id);
+
+  const profile = 'Nora';
+  const device = '6'.repeat(32);
+  const queue = { songs: parts, index: 1, positionMs: 11_000, playing: false, devices: [device] };
+  await ask(`queues/${profile}/${device}`, queue);
+  await ask(`queues/${profile}/${device}`, { renewedBy: device, speed: 1.5 });
+  const places = [
+    { song: parts[0], positionMs: 0, isFinished: true },
+    { song: parts[1], positionMs: 11_000 },
+  ];
+  await ask('bookmarks', { profile, places });
+
+  await saveBackup(study, 'study-backup.jsonl.gz');
+  await study.stop();
+}
+
 // LevelDB recreates its log and lock files.
 const isNeeded = (path) => !/\/(LOG|LOG\.old|LOCK)$/.test(path);
 rmSync(FIXTURE, { recursive: true, force: true });
-const extras = ['answers.json', 'app-passwords.json', 'backup.jsonl.gz', 'disk'].filter((name) =>
-  existsSync(join(HOME, name)),
-);
+const extras = [
+  'answers.json',
+  'app-passwords.json',
+  'backup.jsonl.gz',
+  'disk',
+  'study',
+  'study-backup.jsonl.gz',
+].filter((name) => existsSync(join(HOME, name)));
 for (const name of ['music', 'attic', 'killed', ...extras]) {
   cpSync(join(HOME, name), join(FIXTURE, name), { recursive: true, filter: isNeeded });
 }

@@ -7,6 +7,7 @@
 // Since data format 3, backup.jsonl.gz is a backup of the attic, and music/deleted has the song that is in its trash.
 // Since data format 4, music/inbox has an upload, and disk is the external disk with the attic's full copy.
 // Since data format 5, answers.json holds an invitation's secret and a song's measured loudness.
+// Since data format 9, study is a computer in a house of its own, with a book, and study-backup.jsonl.gz is its backup.
 import { existsSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -30,6 +31,7 @@ import {
   FIFTH,
   FIRST,
   FOURTH,
+  NINTH,
   type Release,
   RELEASES,
   SECOND,
@@ -129,7 +131,7 @@ async function copyOf(t: Test, release: Release): Promise<string> {
 async function open(
   t: Test,
   release: Release,
-  folder: 'attic' | 'killed',
+  folder: 'attic' | 'killed' | 'study',
   { music = `${ORIGIN}/music/attic`, ...options }: { readonly music?: string } & Pick<PeerOptions, 'clock'> = {},
 ): Promise<Peer> {
   const data = join(await copyOf(t, release), folder);
@@ -240,6 +242,7 @@ for (const [release, folder] of [
   [SIXTH, 'killed'],
   [SEVENTH, 'killed'],
   [EIGHTH, 'killed'],
+  [NINTH, 'killed'],
 ] as const) {
   t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, release, folder);
@@ -595,4 +598,33 @@ t.test(`${EIGHTH}: a moved playlist entry keeps its place, and the log still sho
     'added Low Tide',
     'moved Night Bus',
   ]);
+});
+
+/** Nora has finished part 1 of three with the same tags, and stopped in part 2. @returns the parts, in order */
+async function checkBook(t: Test, api: Listener): Promise<readonly SongId[]> {
+  const [{ albumId }] = (await api.get('search?q=Fenland')).songs;
+  const parts = (await api.get(`albums/${albumId}`)).tracks.map(({ id }: { id: SongId }) => id);
+  const { bookmarks, finished } = await api.get('bookmarks?profile=Nora');
+  t.equal(parts.length, 3);
+  t.hasStrict(finished, [{ songIds: [parts[0]] }]);
+  t.hasStrict(bookmarks, [{ songIds: [parts[1]], positionMs: 11_000 }]);
+  return parts;
+}
+
+t.test(`${NINTH}: a book keeps its order, its finished part, its place and its speed`, async (t) => {
+  // Without the files, only the stored numbers of their names can give the order.
+  const music = `${ORIGIN}/music/study`;
+  const peer = await open(t, NINTH, 'study', { music });
+  const api = new Listener(peer.httpUrl, { music, data: join(FIXTURE, NINTH, 'study') });
+  const songs = await checkBook(t, api);
+  t.hasStrict(await api.get(`queues/Nora/${'6'.repeat(32)}`), { songs, index: 1, speed: 1.5 });
+});
+
+t.test(`${NINTH}: its backup restores a book's finished part and place on a new computer`, async (t) => {
+  const folders = await home(t);
+  await cp(join(FIXTURE, NINTH, 'music', 'study'), folders.music, { recursive: true });
+  const api = new Listener((await settledPeer(t, folders)).httpUrl, folders);
+  const backup = await readFile(join(FIXTURE, NINTH, 'study-backup.jsonl.gz'));
+  await api.post('backup/restore', { file: backup.toString('base64') });
+  await checkBook(t, api);
 });

@@ -20,6 +20,7 @@ type PlainReason =
   | 'restoreFirst'
   | 'missingSongsChanged'
   | 'notReplaceable'
+  | 'outdatedComputer'
   | 'wrongLogin'
   | 'needsLogin'
   | 'needsOwner'

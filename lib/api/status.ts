@@ -10,15 +10,18 @@ import { array, extend, extensible, flag, type Infer, nullable, number, object, 
 const milliseconds = nullable(number({ minimum: 0 }));
 const role = extensible(ROLES);
 
-const OtherVersionSchema = object({
-  peer: maybeId,
-  name: { ...text, description: 'Empty if unknown' },
-  address: text,
-  version: {
-    ...nullable(count),
-    description: "Protocol version; null if it is only known to differ from this computer's",
+const OtherVersionSchema = object(
+  {
+    peer: maybeId,
+    name: { ...text, description: 'Empty if unknown' },
+    address: text,
+    version: {
+      ...nullable(count),
+      description: "Protocol version; null if it is only known to differ from this computer's",
+    },
   },
-});
+  { isOutdated: { ...flag, description: 'Whether it is refused because its release is too old' } },
+);
 export type OtherVersionJson = Infer<typeof OtherVersionSchema>;
 
 /** The network problems that `doctor` can diagnose. The web app has a message for each one that a status can report. */
@@ -191,7 +194,7 @@ const NetworkStatusSchema = object(
     version: { ...count, description: 'Version of the protocol between computers' },
     otherVersions: array(OtherVersionSchema, {
       description:
-        'Online computers in this network that use a different protocol version. All details are self-reported and unverified.',
+        'Online computers in this network that use a different protocol version, or a release that is too old. All details are self-reported and unverified.',
     }),
     dropped: { ...record(count), description: 'Number of rejected messages and connections, by reason' },
     finding: {

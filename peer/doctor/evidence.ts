@@ -2,7 +2,7 @@
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import type { UnreachableJson } from '../../lib/api/status.ts';
+import type { OtherVersionJson, UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
@@ -37,6 +37,8 @@ export interface Evidence {
   readonly machines: readonly ProbedMachine[];
   /** Members that others are connected to, but the local peer isn't. */
   readonly unreachable?: readonly UnreachableJson[];
+  /** Computers that the local peer refuses as too old. They aren't among `machines`. */
+  readonly outdated?: readonly OtherVersionJson[];
   /** Nearby peers that belong to another network. */
   readonly elsewhere: ReadonlySet<PeerId>;
   /** Devices found by ARP, and whether any accepted or refused a connection; undefined if not checked. */

@@ -6,7 +6,7 @@ import { type Address, parseAddress } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, ownAddresses } from '../../discovery/interfaces.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import type { StatusJson, UnreachableJson } from '../../lib/api/status.ts';
+import type { OtherVersionJson, StatusJson, UnreachableJson } from '../../lib/api/status.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { PeerId } from '../../lib/ids.ts';
@@ -47,6 +47,8 @@ export interface ExamineOptions {
   readonly distant?: ReadonlySet<string>;
   /** Members that others are connected to while the local peer is not. */
   readonly unreachable?: readonly UnreachableJson[];
+  /** Computers that the local peer refuses as too old. */
+  readonly outdated?: readonly OtherVersionJson[];
   /** The local peer's ports, which are checked for dropped datagrams. */
   readonly ports: readonly number[];
   /** Adds a test of several minutes for multicast that stops arriving. It is called with the time that is left. */
@@ -64,13 +66,15 @@ const LISTEN_MS: Millis = 1.1 * PACE_TIMES.resting.heartbeatMs + 100;
 const now = (): Millis => performance.now();
 
 /** The computers to look for, according to the peer that runs here. */
-export function membersIn(status: StatusJson): Pick<ExamineOptions, 'known' | 'distant' | 'unreachable'> {
+export function membersIn(status: StatusJson): Pick<ExamineOptions, 'known' | 'distant' | 'unreachable' | 'outdated'> {
   const { members, unreachable = [] } = status;
   const tunnels = unreachable.map(({ id, name, tunnel }) => ({ id, name, address: tunnel }));
   const known = [...members, ...tunnels].flatMap(({ id, name, address }) =>
     address ? [{ peer: id as PeerId, name, address: parseAddress(address, PEER_PORT_DEFAULT) }] : [],
   );
-  return { known, distant: new Set(members.flatMap(({ id, distant }) => (distant ? [id] : []))), unreachable };
+  const distant = new Set(members.flatMap(({ id, distant }) => (distant ? [id] : [])));
+  const outdated = status.network.otherVersions?.filter(({ isOutdated }) => isOutdated) ?? [];
+  return { known, distant, unreachable, outdated };
 }
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
@@ -86,7 +90,19 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
 }
 
 async function examineOnce(options: ExamineOptions): Promise<Examination> {
-  const { network, self, group, interfaces, untrusted = [], known, distant, unreachable = [], ports, long } = options;
+  const {
+    network,
+    self,
+    group,
+    interfaces,
+    untrusted = [],
+    known,
+    distant,
+    unreachable = [],
+    outdated = [],
+    ports,
+    long,
+  } = options;
   const localChecks = startLocalChecks(group);
 
   const arrivedBefore = await multicastsArrived();
@@ -127,8 +143,9 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
       echoes: prober.echoes,
       sendErrors: prober.sendErrors,
       arrived,
-      machines,
+      machines: machines.filter(({ peer }) => !outdated.some((other) => other.peer === peer)),
       unreachable,
+      outdated,
       elsewhere: prober.elsewhere,
       neighbours,
       forgottenAfterMs: long && canRunLongTest(machines) ? await runLongTest(proberOptions, machines, long) : undefined,

@@ -2,6 +2,7 @@
 // and connections. Each rule returns a diagnosis, or undefined if the evidence doesn't show its fault.
 import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
+import { OLDEST_RELEASE } from '../transport/stream/program-version.ts';
 import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
 import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
@@ -178,6 +179,16 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
     evidence: `Its address is ${own}, and ${first.label} is at ${first.address?.host}.`,
     advice:
       'Connect both to the same router. A second router behind the first creates a separate network. If you are away from home, connect your VPN instead.',
+  };
+};
+
+export const outdatedRelease: Rule = ({ outdated = [] }) => {
+  if (outdated.length === 0) return undefined;
+  const names = outdated.map(({ name }) => name).join(', ');
+  return {
+    cause: `The release of spotify-peer on ${names} is too old for this house.`,
+    evidence: `This computer works with release ${OLDEST_RELEASE} and later, and has refused to connect.`,
+    advice: `Update spotify-peer on ${names}. Nothing is lost until then.`,
   };
 };
 

@@ -26,7 +26,7 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
   'weak-connection': between.weakConnection,
   unreachable: between.unreachableMember,
   'other-lan': between.otherLan,
-  'other-version': between.otherVersion,
+  'other-version': (evidence) => between.outdatedRelease(evidence) ?? between.otherVersion(evidence),
   'other-network': between.otherNetwork,
   'nobody-answers': between.nobodyAnswers,
 };
@@ -42,5 +42,6 @@ export function findingsOf(evidence: Evidence): readonly Finding[] {
     return told ? [{ id, ...told }] : [];
   });
   const apart = found.find(({ id }) => !BESIDES.includes(id));
-  return found.filter((finding) => finding === apart || BESIDES.includes(finding.id));
+  // A computer has to be updated whatever else is wrong.
+  return found.filter(({ id }) => id === apart?.id || id === 'other-version' || BESIDES.includes(id));
 }

@@ -8,6 +8,7 @@ import { NAME_CHARACTERS_MAX, PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import { saveHouseRows } from '../../storage/stores/house-rows.ts';
 import type { PageTuple } from './http-addresses.ts';
+import { isOutdated } from './stream/program-version.ts';
 import type { WallClock } from '../../lib/time.ts';
 
 /** A machine that was here before, and the address it had. */
@@ -88,6 +89,12 @@ export class Known {
   /** The program version that a peer ran when it was last connected. */
   versionOf(peer: PeerId): string | undefined {
     return this.#versions.get(peer);
+  }
+
+  /** Whether a peer was last seen with a release that this one refuses. */
+  isOutdated(peer: PeerId): boolean {
+    const version = this.#versions.get(peer);
+    return version !== undefined && isOutdated(version);
   }
 
   setVersion(peer: PeerId, version: string | undefined): void {

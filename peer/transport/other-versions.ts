@@ -19,6 +19,8 @@ export interface Sight {
   readonly address: Address;
   /** Undefined: another than ours, which one was not said. */
   readonly version: number | undefined;
+  /** Its protocol is ours, but its release is too old. */
+  readonly isOutdated?: boolean;
 }
 
 export interface OtherVersionFacts {
@@ -28,14 +30,16 @@ export interface OtherVersionFacts {
   readonly address: string;
   /** Null where nothing said it: another than ours. */
   readonly version: number | null;
+  readonly isOutdated?: boolean;
 }
 
 /** As people are told of it. */
-export const otherVersionFacts = ({ peer, name, address, version }: Sight): OtherVersionFacts => ({
+export const otherVersionFacts = ({ peer, name, address, version, isOutdated }: Sight): OtherVersionFacts => ({
   peer: peer ?? null,
   name,
   address: address.port > 0 ? formatAddress(address) : address.host,
   version: version ?? null,
+  ...(isOutdated && { isOutdated }),
 });
 
 interface Entry {
@@ -72,11 +76,12 @@ export class OtherVersions {
       name: sight.name || known.name,
       address: sight.address.port > 0 ? sight.address : known.address,
       version: sight.version ?? known.version,
+      ...(sight.isOutdated && { isOutdated: true }),
     };
     return this.#tell(entry, now);
   }
 
-  /** It speaks our version by now. */
+  /** It speaks our version by now, or has stopped. */
   met(peer: PeerId): void {
     for (const [id, { sight }] of [...this.#entries.entries()]) if (sight.peer === peer) this.#entries.delete(id);
   }

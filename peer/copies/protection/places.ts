@@ -37,7 +37,7 @@ export interface PlacesOptions {
   readonly replica: Pick<Replica, 'listen' | 'write'>;
   readonly catalog: Pick<Catalog, 'counts' | 'leaves' | 'onChange'>;
   readonly members: Pick<Members, 'isOnline'>;
-  readonly known: Pick<Known, 'offlineSince'>;
+  readonly known: Pick<Known, 'isOutdated' | 'offlineSince'>;
   readonly shutdown: Shutdown;
   readonly tasks: Tasks;
   readonly trouble: Trouble;
@@ -62,7 +62,7 @@ export class Places extends EventEmitter<{ change: [] }> {
   constructor(options: PlacesOptions) {
     super();
     this.#options = options;
-    const { self, clock, replica, catalog, members, shutdown, tasks } = options;
+    const { self, clock, replica, catalog, members, known, shutdown, tasks } = options;
 
     const onError = options.trouble("cannot identify this computer's disks");
     this.#task = tasks.add('disks', { repeatMs: CHECK_MS, mayHang: true, onError }, async (signal) => {
@@ -80,7 +80,9 @@ export class Places extends EventEmitter<{ change: [] }> {
       return { ...layout, spares: { ...layout.spares, ids: [layout.spares, ...others].flatMap(({ ids }) => ids) } };
     };
 
-    const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
+    // An outdated computer only looks switched off. It may be running, and evict its copies unheard.
+    const wasSeen = (peer: PeerId): boolean =>
+      !known.isOutdated(peer) && (members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall()));
     this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
     this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
 

@@ -14,6 +14,7 @@ import type { Role } from '../../../lib/protocol/roles.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { type Programs, PROGRAMS } from '../../../peer/services/programs.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -36,7 +37,7 @@ async function start(t: Test, name: string): Promise<{ readonly peer: Peer; read
 /** Someone of the network who calls services. A call of its own connection each time, since nobody keeps one to a member that does not beat. */
 function caller(t: Test) {
   const streams = new Streams({
-    self: { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'caller', port: 0, httpPort: 0 }) },
+    self: { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'caller', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) },
     keys: new Keyring(openNetwork(networkOf(t)), { wall: () => Date.now() }),
     handlers: new Map(),
     report: (error) => t.fail(String(error)),

@@ -17,6 +17,7 @@ import { CHUNK_METHOD, chunkParams } from '../../../peer/sharing/requests.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
 import type { Connection } from '../../../peer/transport/stream/connection.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
@@ -76,7 +77,7 @@ t.test('every song is soon on two machines, and when one of three is gone for ev
 /** Somebody of the network who is no whole peer. */
 async function stranger(t: Test, { networkName, port }: Peer, purpose: 'bulk' | 'control'): Promise<{ readonly connection: Connection; readonly streams: Streams }> {
   const streams = new Streams({
-    self: { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'stranger', port: 0, httpPort: 0 }) },
+    self: { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'stranger', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) },
     keys: new Keyring(openNetwork(networkName), { wall: () => Date.now() }),
     handlers: new Map(),
     report: (error) => t.fail(String(error)),

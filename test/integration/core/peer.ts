@@ -24,6 +24,7 @@ import { Replica } from '../../../peer/replication/replica.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { m4a, mp3, wav } from '../../fixtures/audio.ts';
@@ -405,7 +406,7 @@ t.test('whatever a member answers when it is asked for addresses, the peer lives
   let tell: () => void = () => undefined;
   const asked = new Promise<void>((resolve) => (tell = resolve));
   const streams = new Streams({
-    self: { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'liar', port: 0, httpPort: 0 }) },
+    self: { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'liar', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) },
     keys: new Keyring(openNetwork(networkOf(t)), { wall: () => Date.now() }),
     handlers: new Map([['addresses', () => {
       tell();

@@ -11,6 +11,7 @@ import { Origins } from '../../../peer/http/auth/origins.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { decodeHello, encodeHello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { WebPages } from '../../../peer/transport/http-addresses.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
@@ -210,6 +211,7 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
     port: 17_784,
     httpPort: 7700,
     version: PROTOCOL_VERSION,
+    programVersion: OLDEST_RELEASE,
   };
   const [cable, radio] = ['10.0.0.7', '10.0.0.8'].map((host) => ({ host, port: 7700 }));
   const name = { host: 'spotify-peer.local', port: 7700 };
@@ -295,6 +297,7 @@ t.test('a member cannot make pages go on from a public address or name', async (
     port: 1,
     httpPort: 7700,
     version: PROTOCOL_VERSION,
+    programVersion: OLDEST_RELEASE,
   };
   const hello = { ...own, hosts: ['203.0.113.9', 'music.example', '10.0.0.8'] };
   t.same(decodeHello(encodeHello({ hello, purpose: 'control' }, identity, end), end).hello.hosts, ['10.0.0.8']);

@@ -7,6 +7,7 @@ import { openNetwork } from '../../../lib/crypto/network-key.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { computer } from '../../fixtures/computer.ts';
 
 const ID = Buffer.alloc(16, 1);
@@ -20,7 +21,7 @@ async function visit(t: Test) {
     self: {
       identity: generateIdentity(),
       bootId: randomId<BootId>(),
-      describe: () => ({ name: 'visitor', port: 0, httpPort: 0 }),
+      describe: () => ({ name: 'visitor', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }),
     },
     keys: new Keyring(openNetwork(peer.networkName), { wall: () => Date.now() }),
     handlers: new Map(),

@@ -22,6 +22,7 @@ import { shakeHands } from '../../../peer/transport/stream/handshake.ts';
 import { PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { Requester } from '../../../peer/transport/stream/requester.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { CERTIFICATE, KEY } from '../../fixtures/cast/certificate.ts';
 
 const home = openNetwork('home');
@@ -43,7 +44,7 @@ async function startPeer(t: Test, { name = 'peer', keys = ring(), identity = gen
   const reported: unknown[] = [];
   const map = new Map(Object.entries<Handler>({ echo, ...handlers }));
   const streams = new Streams({
-    self: { identity, bootId: randomId<BootId>(), describe: () => ({ name, port: 17784, httpPort: 7700 }) },
+    self: { identity, bootId: randomId<BootId>(), describe: () => ({ name, port: 17784, httpPort: 7700, programVersion: OLDEST_RELEASE }) },
     keys,
     handlers: map,
     report: (error) => reported.push(error),
@@ -65,7 +66,7 @@ async function startPair(t: Test, handlers: Record<string, Handler> = {}): Promi
 /** A client that holds the network's key and may then send what it likes. */
 async function rogue(to: RemoteAddress, identity = generateIdentity()): Promise<{ readonly channel: Channel; readonly frames: Frame[] }> {
   const channel = Channel.connect(to, ring().current);
-  const self = { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'rogue', port: 0, httpPort: 0 }) };
+  const self = { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'rogue', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) };
   const frames: Frame[] = [];
   await shakeHands(channel, { self, timeoutMs: 5_000 }, 'control', () => channel.listen((frame) => frames.push(frame), FRAME_BYTES_MAX));
   return { channel, frames };
@@ -241,7 +242,7 @@ t.test('a proof that a peer gave to the man in the middle does not serve towards
   const [ann, ben] = [await startPeer(t), await startPeer(t)];
   const bens = deferred<Frame>();
   const channel = Channel.connect(ben.address, ring().current);
-  const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'm', port: 0, httpPort: 0 }) };
+  const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'm', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) };
   const listen = channel.listen.bind(channel);
   channel.listen = (receive, bytesMax) => listen((frame) => (frame.type === FRAME.hello && bens.resolve(frame), receive(frame)), bytesMax);
   await shakeHands(channel, { self, timeoutMs: 5_000 }, 'control', () => {});
@@ -290,7 +291,7 @@ t.test('while a key is rotated, peers with the old and the new one meet; afterwa
 t.test('calls that say nothing end in time, and are bounded for each address', async (t) => {
   const address = await listenRaw(t, (server) =>
     server.on('connection', (socket) => {
-      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: '', port: 0, httpPort: 0 }) };
+      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: '', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) };
       shakeHands(Channel.accept(socket, ring()), { self, timeoutMs: 50 }, undefined, () => {}).catch((error) => t.match(error, { code: 'TIMED_OUT' }));
     }),
   );
@@ -581,7 +582,7 @@ t.test('who sends parts beyond its credit is cut off by the reader', async (t) =
   const flooding = await listenRaw(t, (server) =>
     server.on('connection', (socket) => {
       const channel = Channel.accept(socket, ring());
-      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'flood', port: 0, httpPort: 0 }) };
+      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'flood', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) };
       void shakeHands(channel, { self, timeoutMs: 5_000 }, undefined, () =>
         channel.listen(({ type, id }) => {
           if (type !== FRAME.request) return;
@@ -619,7 +620,7 @@ t.test('a peer that is stopped or unplugged is noticed by its silence', async (t
   const mute = await listenRaw(t, (server) =>
     server.on('connection', (socket) => {
       const channel = Channel.accept(socket, ring());
-      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'mute', port: 0, httpPort: 0 }) };
+      const self = { identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name: 'mute', port: 0, httpPort: 0, programVersion: OLDEST_RELEASE }) };
       void shakeHands(channel, { self, timeoutMs: 5_000 }, undefined, () => channel.listen(() => {}, FRAME_BYTES_MAX));
     }),
   );

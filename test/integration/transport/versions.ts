@@ -18,6 +18,7 @@ import { Channel } from '../../../peer/transport/stream/channel.ts';
 import { FRAME } from '../../../peer/transport/stream/frame.ts';
 import { encodeHello, OtherVersion, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { expectProblem } from '../../fixtures/problems.ts';
 import { home, networkNamed, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -88,7 +89,7 @@ t.test('peers that somebody makes up fill neither the memory nor the screen', as
 
 // --- where they come from
 
-const selfOf = (name: string) => ({ identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name, port: 17_784, httpPort: 0 }) });
+const selfOf = (name: string) => ({ identity: generateIdentity(), bootId: randomId<BootId>(), describe: () => ({ name, port: 17_784, httpPort: 0, programVersion: OLDEST_RELEASE }) });
 
 /** Calls as a peer of `version` does. @returns why the call ended */
 async function call(port: number, version: number, name = 'attic'): Promise<{ readonly identity: Identity; readonly peer: PeerId; readonly ended: PeerError }> {
@@ -99,7 +100,7 @@ async function call(port: number, version: number, name = 'attic'): Promise<{ re
     channel.close(new PeerError('UNSUPPORTED', Buffer.from(frame.body).toString()));
   });
   await channel.keyed;
-  const hello = { peer: identity.peer, bootId, name, port: 17_784, httpPort: 0, version };
+  const hello = { peer: identity.peer, bootId, name, port: 17_784, httpPort: 0, version, programVersion: OLDEST_RELEASE };
   channel.send(FRAME.hello, 0, encodeHello({ hello, purpose: 'control' }, identity, { side: 'client', binding: channel.binding }));
   return { identity, peer: identity.peer, ended: await channel.closed };
 }

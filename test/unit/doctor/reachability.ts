@@ -35,6 +35,7 @@ function abroad(other: Link, overrides: Partial<ReachabilityOptions> = {}) {
     links: () => world.links,
     members: () => [],
     isLinked: (peer) => world.links.some((one) => one.peer === peer),
+    isOutdated: () => false,
     ask: async (_peer, method) => {
       world.asked += 1;
       const answer = await attic
@@ -52,6 +53,10 @@ function abroad(other: Link, overrides: Partial<ReachabilityOptions> = {}) {
   };
   return { world, attic, laptop, causes };
 }
+
+t.test('a computer that is refused as outdated is no network fault', async (t) => {
+  t.same(await abroad(KITCHEN, { isOutdated: (peer) => peer === KITCHEN.peer }).causes(), []);
+});
 
 t.test('each cause is told apart', async (t) => {
   t.same(await abroad(KITCHEN).causes(), ['kitchen: tunnel-blocked']);

@@ -17,6 +17,7 @@ import { pullFrom, syncHandlers } from '../../../peer/replication/sync.ts';
 import type { Delta } from '../../../peer/replication/transaction.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import type { OperationBatch } from '../../../storage/operation-batch.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { NETWORK, openReplica, type OpenReplica, replicaOptions, takeDelta } from '../../fixtures/replica.ts';
@@ -196,7 +197,7 @@ async function connect(t: Test): Promise<{ readonly ann: Side; readonly ben: Sid
     const identity = generateIdentity();
     const handlers = new Map<string, Handler>([...syncHandlers(disk.replica, { behind: (peer) => behind.push(peer), asked: () => t.fail('nobody writes here') }), ['echo', (value) => ({ kind: 'value', value })]]);
     const streams = new Streams({
-      self: { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'peer', port: 17784, httpPort: 7700 }) },
+      self: { identity, bootId: randomId<BootId>(), describe: () => ({ name: 'peer', port: 17784, httpPort: 7700, programVersion: OLDEST_RELEASE }) },
       keys: new Keyring(openNetwork('home'), { wall: Date.now }),
       handlers,
       report: (error) => t.fail(String(error)),

@@ -11,6 +11,7 @@ import { systemClock } from '../../../lib/time.ts';
 import { Links } from '../../../peer/transport/links.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
@@ -235,7 +236,7 @@ t.test('two that lose all their connections again and again are connected after 
   const people = await Promise.all(
     ['ann', 'ben'].map(async (name) => {
       const identity = generateIdentity();
-      const describe = () => ({ name, port, httpPort: 0 });
+      const describe = () => ({ name, port, httpPort: 0, programVersion: OLDEST_RELEASE });
       let port = 0;
       const report = (error: unknown) => t.fail(String(error));
       const handlers: Map<string, Handler> = new Map();

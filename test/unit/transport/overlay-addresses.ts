@@ -16,6 +16,7 @@ import {
   encodeHello,
   PROTOCOL_VERSION,
 } from '../../../peer/transport/stream/hello.ts';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 
 const NO_MAC = '00:00:00:00:00:00';
 const nic = (address: string, bits: 24 | 32, mac: string): NetworkInterfaceInfo[] => [
@@ -33,7 +34,15 @@ const INTERFACES = { ...LAN_ONLY, tailscale0: nic('100.64.0.1', 32, NO_MAC), wg0
 
 const identity = generateIdentity();
 const { peer } = identity;
-const HELLO = { peer, bootId: randomId<BootId>(), name: 'nas', port: 1, httpPort: 7700, version: PROTOCOL_VERSION };
+const HELLO = {
+  peer,
+  bootId: randomId<BootId>(),
+  name: 'nas',
+  port: 1,
+  httpPort: 7700,
+  version: PROTOCOL_VERSION,
+  programVersion: OLDEST_RELEASE,
+};
 
 const NEARBY: PageLink = { host: '192.168.1.12', route: 'lan', distant: false, dialled: true };
 const DISTANT: PageLink = { host: '100.99.0.2', route: 'tunnel', distant: true, dialled: true };

@@ -143,6 +143,8 @@ export const attention = {
   untrusted: (lan: string): string => `Devices on ${lan} can’t use your library.`,
   syncFailing: (name: string, other: string): string => `${name} can’t sync with ${other}, and keeps trying.`,
   otherVersion: (name: string): string => `${name} runs an incompatible version of spotify-peer.`,
+  outdated: (name: string): string =>
+    `${name} runs a version that is too old for this house. Update spotify-peer there.`,
   update: 'Update spotify-peer on all your computers.',
   leaving: (name: string): string => `${name} is being retired, so it no longer keeps songs safe.`,
   apart: (name: string): string => `${name} belongs to a separate house with the same name.`,

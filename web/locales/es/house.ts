@@ -133,6 +133,7 @@ export const attention: Texts['attention'] = {
   untrusted: (lan) => `Los dispositivos de ${lan} no pueden usar tu biblioteca.`,
   syncFailing: (name, other) => `${name} no consigue sincronizarse con ${other} y sigue intentándolo.`,
   otherVersion: (name) => `${name} usa una versión incompatible de spotify-peer.`,
+  outdated: (name) => `${name} usa una versión demasiado antigua para esta casa. Actualiza spotify-peer allí.`,
   update: 'Actualiza spotify-peer en todos tus ordenadores.',
   leaving: (name) => `${name} se está retirando, así que ya no mantiene canciones a salvo.`,
   apart: (name) => `${name} pertenece a otra casa con el mismo nombre.`,

@@ -80,7 +80,9 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     unreachable.connected(name, shownName({ id: via, name: viaName })),
   ],
   'sync-failing': ({ computer, other }) => [words.syncFailing(computer.name, other.name)],
-  'other-version': ({ other }) => [words.otherVersion(other.name || other.address)],
+  'other-version': ({ other }) => [
+    (other.isOutdated ? words.outdated : words.otherVersion)(other.name || other.address),
+  ],
   copying: ({ songs }) => [words.copying(songs)],
   leaving: ({ computer }) => [words.leaving(computer.name)],
   'untrusted-network': ({ lan }) => [words.untrusted(`${lan.subnet} (${lan.interface})`)],

@@ -2,6 +2,7 @@
 // last kilobytes; blocks that were read are kept, so both cost two reads of the disk for most files. It is synchronous
 // because it runs in a worker whose only task is this one file.
 import { readSync } from 'node:fs';
+import { LRUCache } from 'lru-cache';
 import { SCAN_BLOCK_BYTES } from '../../lib/limits.ts';
 
 export interface Range {
@@ -57,7 +58,7 @@ const BLOCKS_KEPT = 4;
 export class FileSource implements ByteSource {
   readonly size: number;
   readonly #descriptor: number;
-  readonly #blocks = new Map<number, Buffer>();
+  readonly #blocks = new LRUCache<number, Buffer>({ max: BLOCKS_KEPT });
 
   constructor(descriptor: number, size: number) {
     this.#descriptor = descriptor;
@@ -77,13 +78,12 @@ export class FileSource implements ByteSource {
   }
 
   #block(index: number): Buffer {
-    const known = this.#blocks.get(index);
+    const known = this.#blocks.peek(index);
     if (known !== undefined) return known;
     const offset = index * SCAN_BLOCK_BYTES;
     const length = Math.min(SCAN_BLOCK_BYTES, this.size - offset);
     const bytes = Buffer.allocUnsafe(length);
     const block = bytes.subarray(0, readFully(this.#descriptor, bytes, { offset, length }));
-    if (this.#blocks.size >= BLOCKS_KEPT) this.#blocks.delete(this.#blocks.keys().next().value as number);
     this.#blocks.set(index, block);
     return block;
   }

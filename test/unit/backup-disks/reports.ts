@@ -9,6 +9,8 @@ import { DiskReports } from '../../../peer/backup-disks/reports.ts';
 import { UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
 import { diskField, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
 import { migrateDiskInventory } from '../../../peer/core/migrations/disk-inventory.ts';
+import { migrateBeforeSession } from '../../../peer/core/migrations/index.ts';
+import { Settings } from '../../../peer/core/settings/settings.ts';
 import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
@@ -107,17 +109,33 @@ t.test("one disk's record doesn't count for another at the same mount point", as
   t.equal(await safeSongs({ ...RED, id: contentId('blue') }), 0);
 });
 
-t.test("the record of release 0.5 doesn't count for a newly chosen folder", async (t) => {
-  const { clock, database, safeSongs } = await laptop(t);
-  const rows = section(database, 'backup-disk');
-  const record = [
-    '/media/red/spotify-peer copies (laptop)',
-    clock.wall(),
-    diskField.encode(opaqueDisk(driveNamed('usb'))),
-    false,
-  ];
+const FORMER_COPY = '/media/red/spotify-peer copies (laptop)';
+
+/** A laptop whose database has the rows that release 0.5 wrote about the red disk. */
+async function upgradedLaptop(t: Test): ReturnType<typeof laptop> {
+  const upgraded = await laptop(t);
+  const rows = section(upgraded.database, 'backup-disk');
+  const record = [FORMER_COPY, upgraded.clock.wall(), diskField.encode(opaqueDisk(driveNamed('usb'))), false];
   await rows.put('disk', Buffer.from(JSON.stringify(record)));
   await rows.put('payloads', Buffer.from(SONG.payload, 'hex'));
+  return upgraded;
+}
+
+t.test('the full copy of release 0.5 counts while it is unplugged, from the first start on', async (t) => {
+  const { database, safeSongs } = await upgradedLaptop(t);
+  const settings = await Settings.open(temporaryFolder(t));
+  t.teardown(() => settings.close());
+  await settings.saveCopies({ folder: FORMER_COPY, full: true });
+
+  for (const start of ['first', 'second']) {
+    await migrateBeforeSession(database, settings, '0a0a0a0a');
+    t.equal(settings.copies.disks?.length, 1);
+    t.equal(await safeSongs(settings.copies.disks?.[0]), 1, `${start} start`);
+  }
+});
+
+t.test("the record of release 0.5 doesn't count for a newly chosen folder", async (t) => {
+  const { database, safeSongs } = await upgradedLaptop(t);
   const afterMigration = async (disk: StoredDisk): Promise<number> => {
     await migrateDiskInventory(database, { disks: [disk] });
     return safeSongs(disk);
@@ -127,7 +145,6 @@ t.test("the record of release 0.5 doesn't count for a newly chosen folder", asyn
   t.equal(await afterMigration(RED), 0, 'nor for a disk that has been converted');
   t.equal(await afterMigration({ ...RED, turn: 0, isForgotten: true, id: contentId('forgotten') }), 0);
   t.equal(await afterMigration({ ...RED, turn: 0 }), 1);
-  t.equal(await afterMigration({ ...RED, turn: 0 }), 1, 'at the next start too');
   t.equal(await afterMigration({ ...RED, turn: 0, id: contentId('next') }), 0, 'but not for the next disk there');
 });
 

@@ -40,6 +40,8 @@ const TITLES = [
   'Pier',
   'Quay',
   'Rudder',
+  'Sail',
+  'Tiller',
 ];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;

@@ -1,4 +1,4 @@
-// A house gives its network a key, and takes it away again, machine by machine; one of them still runs the first released version. What
+// A house gives its network a key, and takes it away again, machine by machine; one of them still runs release 0.9. What
 // people made is there before, all the time, and afterwards, and what they deleted is not.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { readFileSync } from 'node:fs';
@@ -90,7 +90,7 @@ t.test(
       },
     );
 
-    await t.test('the others follow, also the one of the first version', { timeout: TEST_MS }, async (t) => {
+    await t.test('the others follow, also the one of 0.9', { timeout: TEST_MS }, async (t) => {
       // what is made outside meanwhile comes along with its machine
       await make(second, 'ana', 'Late');
       await first.post(`/api/playlists/${regretted.id}/delete`, {});
@@ -115,23 +115,18 @@ t.test(
       for (const [i, peer] of peers.entries()) {
         await say(t, peer, 'open');
         if (i === 0) await tellsOfMove(t, peers[1], { open: true });
-        if (peer !== peers[2])
-          t.same(await viewOf(apis[i] as Api, PROFILES), inside, `${peer.name} shows all of it at once`);
+        t.same(await viewOf(apis[i] as Api, PROFILES), inside, `${peer.name} shows all of it at once`);
       }
       t.same(await everywhere(t), inside);
       t.same((await first.status()).network.apart, []);
     });
 
-    await t.test(
-      'the last machine is updated, and what its old version had left behind does no harm',
-      { timeout: TEST_MS },
-      async (t) => {
-        const inside = await viewOf(first, PROFILES);
-        await peers[2].process.kill('SIGKILL');
-        peers[2] = await start(cellar);
-        t.same(await everywhere(t), inside);
-        t.notMatch(await say(t, peers[2], 'show'), /another house/);
-      },
-    );
+    await t.test('the last machine is updated, and shows the same', { timeout: TEST_MS }, async (t) => {
+      const inside = await viewOf(first, PROFILES);
+      await peers[2].process.kill('SIGKILL');
+      peers[2] = await start(cellar);
+      t.same(await everywhere(t), inside);
+      t.notMatch(await say(t, peers[2], 'show'), /another house/);
+    });
   },
 );

@@ -1,5 +1,5 @@
 // Idle machines describe how the songs of a house sound. Several of them share the work, and one is killed on the way.
-// Then a radio plays on without the machine that makes the mixes, and a machine of the first version joins.
+// Then a radio plays on without the machine that makes the mixes.
 import { linkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -10,13 +10,12 @@ import { parseSoundKey, SOUND_PREFIX } from '../../../lib/music/audio-features.t
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { Api } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
+import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
@@ -45,7 +44,7 @@ async function soundsKnownTo(host: Host, network: string): Promise<ReadonlyMap<S
 
 t.setTimeout(TEST_MS);
 t.test('a house that describes its songs', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
-  const lab = await Lab.create({ name: 'suggestions', hosts: HOUSE + 2 });
+  const lab = await Lab.create({ name: 'suggestions', hosts: HOUSE + 1 });
   t.teardown(() => lab.close());
   const [first, ...others] = lab.hosts as [Host, ...Host[]];
   for (let i = 0; i < SONGS; i++) {
@@ -54,7 +53,7 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     writeFileSync(join(musicFolder(first), name), wav({ seconds: 3, frequency: 100 + 15 * i, tags }));
     for (const host of others) linkSync(join(musicFolder(first), name), join(musicFolder(host), name));
   }
-  const [alone, spare] = others.splice(-2) as [Host, Host];
+  const alone = others.pop() as Host;
   const start = (host: Host, network: string): Promise<Peer> =>
     startPeer(host, { folders: [musicFolder(host)], args: [...NO_COPIES, '--network', network], env: ALWAYS_IDLE });
   const house = [first, ...others];
@@ -103,45 +102,6 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     t.same(await here.get<MixesJson>('/api/mixes?profile=Anna'), mixes, 'the mixes are still the same');
     peers.delete(holder);
   });
-
-  await t.test(
-    'a machine of the first version follows, and may hold the role',
-    { skip: releasedMissing() },
-    async (t) => {
-      const [left] = [...peers.values()].filter(({ host }) => host !== first);
-      const api = await Api.open((left as Peer).host);
-      const old = await startPeer(spare, { folders: [], program: releasedProgram(), args: ['--network', 'home'] });
-      const digests = async () =>
-        Promise.all([api.status(), status(old)]).then((both) => both.map(({ replication }) => replication.digest));
-      await until('both hold the same', PATIENCE_MS, digests, ([one, other]) => one === other);
-      t.equal((await status(old)).catalog.songs, SONGS, 'sounds and mixes are no songs to it');
-      await old.process.kill();
-
-      const [oldHost, newHost] = house.slice(-2) as [Host, Host];
-      const options = (host: Host, name: string) => ({
-        folders: [musicFolder(host)],
-        data: join(host.directory, name),
-      });
-      for (const host of [oldHost, newHost]) await peers.get(host)?.process.kill();
-      const holder = await startPeer(oldHost, {
-        ...options(oldHost, 'old'),
-        program: releasedProgram(),
-        args: ['--network', 'older'],
-      });
-      const args = ['--network', 'older', '--roles', 'gateway,users'];
-      const today = await startPeer(newHost, { ...options(newHost, 'new'), args });
-      await until(
-        'it holds the role, and the songs are known',
-        PATIENCE_MS,
-        () => status(today),
-        ({ roles, catalog }) => roles['recommendations'] === holder.id && catalog.songs === SONGS,
-      );
-      const { mixes } = await (await Api.open(newHost)).get<MixesJson>('/api/mixes?profile=Anna');
-      t.ok(mixes.length > 0, 'there are mixes all the same');
-      for (const peer of [holder, today]) await peer.process.kill();
-      for (const host of [oldHost, newHost]) peers.delete(host);
-    },
-  );
 
   await t.test('the result is that of one machine', async (t) => {
     for (const [host, peer] of peers) if (house.includes(host)) await peer.process.kill();

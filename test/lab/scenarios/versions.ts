@@ -1,39 +1,41 @@
-// A house is updated machine by machine. One host runs a released version and one today's: each finds, plays and copies what the
-// other has. A second machine of today takes the gateway over from the first release, which has no server for music apps.
-// Then the old machine is killed, updated, and alone: what it had copied still plays.
-import { setTimeout as sleep } from 'node:timers/promises';
-import t, { type Test } from 'tap';
+// A house is updated machine by machine. One host runs release 0.9 and one today's: each finds, plays and copies what the
+// other has. Then the old machine is killed, and a second machine of today takes the gateway over. Updated and alone,
+// the old one still plays what it had copied.
+import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { FIRST, type Release, releasedMissing, releasedProgram, RELEASES } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, type Original, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { fetchOriginal, type Peer, programMissing, search, type StartOptions, startPeer, status } from '../peers.ts';
+import {
+  apiOf,
+  fetchOriginal,
+  type Peer,
+  programMissing,
+  search,
+  type StartOptions,
+  startPeer,
+  status,
+} from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
 const EACH = 3;
 const MEET_MS = 20_000;
 const COPIED_MS = 60_000;
-/** The first version writes down once a second which chunks it has. */
-const BITMAPS_MS = 1_500;
 const TAKE_OVER_MS = 10_000;
 const TEST_MS = 180_000;
 
-t.setTimeout(RELEASES.length * TEST_MS);
-for (const release of RELEASES) {
-  const options = { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS };
-  t.test(`release ${release} and the current version share one network`, options, (t) => testMixedVersions(t, release));
-}
-
-async function testMixedVersions(t: Test, release: Release): Promise<void> {
-  const lab = await Lab.create({ name: `versions-${release}`, hosts: 3 });
+const options = { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS };
+t.setTimeout(TEST_MS);
+t.test(`release ${NINTH} and the current version share one network`, options, async (t) => {
+  const lab = await Lab.create({ name: 'versions', hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, hall, porch] = lab.hosts as [Host, Host, Host];
   const originals = generate([attic, hall], { each: EACH, soundBytes: 700_001 });
   const start = (host: Host, options: Partial<StartOptions> = {}): Promise<Peer> =>
     startPeer(host, { folders: [musicFolder(host)], ...options });
-  const program = releasedProgram(release);
   const today = await start(hall, { args: ['--roles', 'music,users,recommendations'] });
   await until(
     "today's coordinates",
@@ -41,7 +43,7 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
     () => status(today),
     ({ election }) => election === 'coordinating',
   );
-  const old = await start(attic, { program });
+  const old = await start(attic, { program: releasedProgram() });
 
   /** @returns songs that do not come from this peer as they are on the disk that they were put on */
   const wrongOn = async (peer: Peer, wanted: readonly Original[]): Promise<string[]> => {
@@ -58,7 +60,7 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
   await agree([old, today], 2 * EACH, MEET_MS);
   t.strictSame(
     (await status(today)).members.map(({ version }) => version),
-    [release],
+    [NINTH],
     'status names the release',
   );
   t.same([...(await wrongOn(old, originals)), ...(await wrongOn(today, originals))], [], 'each plays all songs');
@@ -80,12 +82,9 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
     );
   };
   await gatewayIs(old);
-  const written = sleep(BITMAPS_MS);
   const updatedFirst = await startPeer(porch, { folders: [] });
-  // Later releases serve music apps too, so the role moves only when they fail.
-  if (release === FIRST) await gatewayIs(updatedFirst);
   await meet([old, today, updatedFirst], MEET_MS);
-  await written;
+  await settled(await apiOf(old));
   await old.process.kill('SIGKILL');
   await gatewayIs(updatedFirst, [today, updatedFirst]);
   await updatedFirst.process.kill('SIGKILL');
@@ -98,4 +97,4 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
     ({ length }) => length === 2 * EACH,
   );
   t.same(await wrongOn(updated, originals), [], 'after the update all songs play on it alone');
-}
+});

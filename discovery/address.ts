@@ -54,8 +54,7 @@ export const isPrivate = (host: string): boolean => {
 export const isNowhere = (host: string): boolean =>
   host === '::' || /^ff/i.test(host) && isIP(host) === 6 || (isIPv4(host) && (host.startsWith('0.') || Number(host.split('.', 1)[0]) >= 224));
 
-/** Domains that only resolve inside a home, including those that common routers hand out. The most common come first,
- *  because releases up to 0.7 read only the first six names that a computer announces. */
+/** Domains that only resolve inside a home, including those that common routers hand out. */
 const HOME_DOMAINS = [
   ...['fritz.box', 'lan', 'home', 'localdomain', 'local', 'speedport.ip'],
   ...['home.arpa', 'internal', 'intranet', 'private', 'localhost'],

@@ -60,9 +60,7 @@ export function routeOf(endpoints: { readonly local: string; readonly remote: st
 }
 
 /** Whether a connection leaves the LAN. It takes both views: a container only sees a router where its neighbour sees the
- *  LAN, and a VPN router makes a laptop abroad look local to the home. Releases before 0.3 report no route and take part in
- *  every election, so they always count as nearby. */
-export function leavesLan(own: Route, other: Route | undefined): boolean {
-  if (other === undefined) return false;
+ *  LAN, and a VPN router makes a laptop abroad look local to the home. */
+export function leavesLan(own: Route, other: Route): boolean {
   return own === 'tunnel' || other === 'tunnel' || (own !== 'lan' && other !== 'lan');
 }

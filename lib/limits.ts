@@ -111,7 +111,7 @@ export const UNREADABLE_FOLDERS_MAX = 16;
 export const UNREADABLE_FOLDER_CHARACTERS_MAX = 64;
 /** Operations of one frame of a delta. */
 export const OPERATIONS_PER_FRAME = 256;
-/** Epochs of a vector, 16 bytes each, that fit one frame. Released versions accept no more than this for an origin. */
+/** Epochs of a vector, 16 bytes each, that fit one frame. */
 export const EPOCHS_PER_FRAME_MAX = 8_192;
 /** Starts of one origin that wrote: a century of 28 a day. */
 export const EPOCHS_PER_ORIGIN_MAX = 1_048_576;
@@ -290,8 +290,8 @@ export const CHOSEN_COVER_BYTES_MAX = 512 * KiB;
 export const SUMMARY_BYTES_MAX = 64 * MiB;
 /** The longest playlist, and as many songs again that people add to it. */
 export const QUEUE_SONGS_MAX = 2 * PLAYLIST_ITEMS_MAX;
-/** The part of a queue that released versions see, and the whole queue of a party. It is stored in one register, at 17
- *  bytes a song. */
+/** The songs in a session record: the whole queue of a party, or the part of a queue that was stored for releases
+ *  before 0.3. It is one register, at 17 bytes a song. */
 export const QUEUE_WINDOW_SONGS_MAX = 400;
 /** The name and address of what a queue is playing from, and the seeds of a radio. They share one register. */
 export const QUEUE_SOURCE_NAME_CHARACTERS_MAX = 200;

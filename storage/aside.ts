@@ -1,15 +1,10 @@
-// Where a large delta lies while it comes in: a file of frames, so that half a million songs are merged in pieces and never
-// lie in memory at once. It is synced before the ledger counts on it, and deleted when it is merged or was for nothing.
-// A file and not a section of the database: LevelDB syncs the log that it writes now, and not the one before.
-//
-// The delta counts as a whole. Parts with heads of their own would claim too much: what one part supersedes may lie in
-// another.
+// Reads a large delta that a release up to 0.9 received in one stream and put aside as a file of frames. A merge that
+// such a release left half done continues from this file. Large deltas now come in parts (stores/incoming-deltas.ts).
 import { open, readdir, unlink } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { PeerError } from '../lib/errors.ts';
 import { FRAME_BYTES_MAX } from '../lib/limits.ts';
-import { makeFolder, syncFolder } from './files/durable.ts';
 
 /** Frames of 256 operations that are merged in one batch. */
 const FRAMES_PER_PIECE = 8;
@@ -21,13 +16,6 @@ export class Aside {
 
   constructor(folder: string) {
     this.#folder = folder;
-  }
-
-  /** Frames of one delta, in order. `close` without `finish` leaves nothing. */
-  async create(name: string): Promise<AsideWriter> {
-    await makeFolder(this.#folder);
-    const path = join(this.#folder, name);
-    return new AsideWriter(path, await open(path, 'w', 0o600));
   }
 
   /** The frames of one piece; quickest in order.
@@ -91,36 +79,4 @@ async function readFrames(reading: { readonly file: FileHandle; position: number
     frames.push(frame);
   }
   return frames;
-}
-
-export class AsideWriter {
-  readonly #path: string;
-  readonly #file: FileHandle;
-  #frames = 0;
-  #finished = false;
-
-  constructor(path: string, file: FileHandle) {
-    this.#path = path;
-    this.#file = file;
-  }
-
-  async add(frame: Uint8Array): Promise<void> {
-    const head = Buffer.alloc(LENGTH_BYTES);
-    head.writeUInt32BE(frame.byteLength);
-    await this.#file.writev([head, frame]);
-    this.#frames += 1;
-  }
-
-  /** On the disk. @returns how many pieces there are */
-  async finish(): Promise<number> {
-    await this.#file.sync();
-    await syncFolder(dirname(this.#path));
-    this.#finished = true;
-    return Math.ceil(this.#frames / FRAMES_PER_PIECE);
-  }
-
-  async close(): Promise<void> {
-    await this.#file.close();
-    if (!this.#finished) await unlink(this.#path).catch(() => undefined);
-  }
 }

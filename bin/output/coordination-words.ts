@@ -24,7 +24,6 @@ const HAND_OVER: Readonly<Record<HandOverReason, (holder: string) => string>> = 
   silent: (holder) => `${holder} stopped responding`,
   unheard: (holder) => `${holder} did not confirm the role`,
   balance: () => 'to balance the load',
-  apps: (holder) => `music apps cannot log in on ${holder}`,
   revoked: (holder) => `it was revoked from ${holder}`,
   leaving: (holder) => `${holder} is leaving`,
   failed: (holder) => `it kept failing on ${holder}`,

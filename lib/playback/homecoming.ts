@@ -1,7 +1,6 @@
 // Decides what the web app's player sends to the peers when it reconnects after playing offline ("comes home"). These
 // functions are pure.
 import type { QueueJson, QueueSourceJson } from '../api/playback.ts';
-import { QUEUE_SONGS_MAX } from '../limits.ts';
 import { type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
 import type { Input } from '../api/request.ts';
 
@@ -46,13 +45,11 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
 
   const { name, href, isShuffled, isLibrary, radio } = queue.source;
   const source = { name, href, isLibrary, ...(radio && { radio: radio.from }) };
-  // Releases before 0.5 count up from this id, and must stay clear of the rest of a list that is still loading.
-  const spareId = first.id + (isShuffled ? QUEUE_SONGS_MAX : 0);
 
   const insert = (start: number, end: number, isAdded: boolean): Update[] => {
     const some = entries.slice(start, end);
     const ids = { songs: some.map(({ song }) => song.id), entries: some.map(({ id }) => id) };
-    return some.length === 0 ? [] : [{ insert: { ...ids, firstEntry: spareId + start, place: 'next', isAdded } }];
+    return some.length === 0 ? [] : [{ insert: { ...ids, place: 'next', isAdded } }];
   };
 
   // Each insert goes right after the first song, so the three ranges are sent last to first: the rest of the list, the

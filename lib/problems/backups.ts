@@ -36,8 +36,6 @@ function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, pro
 
   // The disk's own problem says what would help.
   if (disks.some((disk) => [...obstaclesOf(disk, true)].length > 0)) return [];
-  // Release 0.5 and earlier report too little about their disk to tell what it lacks.
-  if (!protection.backupDisks && protection.backupDisk) return [];
 
   if (isOnlyComputer && disks.length === 0) return [{ kind: 'no-backup', songs }];
   if (protection.sameDisk >= songs) return [{ kind: 'copies-on-same-disk', songs }];

@@ -233,18 +233,15 @@ export class BackupDisks extends EventEmitter<Events> {
     );
   }
 
-  /** The sharers of the disks at `peer` that it doesn't know about, because it is off or runs release 0.6. It may
-   *  still announce their originals as copies. */
+  /** The sharers of the disks at `peer` that it doesn't know about, because it is off. It may still announce their
+   *  originals as copies. */
   sharersUnknownTo(peer: PeerId): PeerId[] {
     const { self, members } = this.#options;
-    if (peer === self || this.shared.isEmpty) return [];
+    if (peer === self || this.shared.isEmpty || members.isOnline(peer)) return [];
 
-    // A report without `sharedBy` is from release 0.6. An empty list is out of date if its computer is offline.
-    const isUnaware = ({ sharedBy }: DiskReport): boolean =>
-      !sharedBy || (sharedBy.length === 0 && !members.isOnline(peer));
     return this.known.all
       .filter(({ computer, report }) => computer === peer && isConnectedState(report.state))
-      .filter(({ report }) => isUnaware(report))
+      .filter(({ report }) => !report.sharedBy?.length)
       .flatMap(({ id }) => this.reports.sharersOf(id));
   }
 

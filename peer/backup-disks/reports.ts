@@ -90,7 +90,7 @@ export class DiskReports {
       .filter(({ isForgotten }) => !isForgotten)
       .map(({ id, name, withData, computer, report }): DiskJson & DiskReport => {
         const base = { id, name, withData, computer: { id: computer, name: members.nameOf(computer) } };
-        return { ...base, ...(computer === self ? this.of(id) : this.#reportFrom(computer, id, report)) };
+        return { ...base, ...(computer === self ? this.of(id) : this.#reportFrom(computer, report)) };
       })
       .map((disk) => userData.combine(disk))
       .sort((a, b) => a.name.localeCompare(b.name));
@@ -101,7 +101,7 @@ export class DiskReports {
   }
 
   /** Brings another computer's last report up to date. Its disk counts as unplugged while it is offline. */
-  #reportFrom(computer: PeerId, id: string, report: DiskReport): DiskReport {
+  #reportFrom(computer: PeerId, report: DiskReport): DiskReport {
     const { members, places, clock } = this.#options;
     const isOnline = members.isOnline(computer);
     const seenAtMs = report.seenAtMs ?? (Math.round(isOnline ? clock.wall() : places.seenAt(computer)) || null);
@@ -111,7 +111,6 @@ export class DiskReports {
     return {
       ...report,
       completeAtMs,
-      ...this.#sharingElsewhere(id, report),
       ...((report.state === 'unplugged' || !isOnline) && this.#unpluggedReport(seenAtMs)),
       ...(!isOnline && !wasAway && { isComputerOffline: true }),
     };
@@ -325,12 +324,6 @@ export class DiskReports {
       else if (state === 'held') held.add(song);
     }
     return { held, unknown };
-  }
-
-  /** Release 0.6 knows nothing of music folders inside a backup, so its reports have no `sharedBy`. */
-  #sharingElsewhere(id: string, { sharedBy }: DiskReport): Partial<DiskReport> {
-    const sharers = sharedBy ? [] : this.sharersOf(id);
-    return sharers.length > 0 ? { sharedBy: sharers.map(this.#options.members.nameOf), cannotPause: true } : {};
   }
 
   #unpluggedReport(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug' | 'userData'> {

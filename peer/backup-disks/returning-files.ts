@@ -1,5 +1,5 @@
-// Notices a music folder inside a backup that nobody has announced, because its computer runs release 0.6 or earlier,
-// or its mount hides the backup's id. Each file that is placed then returns as an original with a longer name.
+// Notices a music folder inside a backup that nobody has announced, because its mount hides the backup's id. Each file
+// that is placed then returns as an original with a longer name.
 import type { SongId } from '../../lib/ids.ts';
 import type { IndexedSong } from '../../storage/backup-disk/entry.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';

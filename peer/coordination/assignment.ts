@@ -13,8 +13,6 @@ export interface Candidate {
   readonly stability: number;
   /** Has it been up for a minute, and does it have what the others have? */
   readonly ready: boolean;
-  /** Can music apps log in there? */
-  readonly apps: boolean;
 }
 
 /** A peer that may hold roles, as others know it. */
@@ -25,12 +23,11 @@ export interface Offerer extends Omit<Candidate, 'load' | 'peer'> {
 
 export const candidatesOf = (offers: ReadonlyMap<PeerId, Offerer>, { holders, coordinator }: { readonly holders: ReadonlyMap<Role, PeerId>; readonly coordinator: PeerId | null }): Candidate[] => {
   const held = [...holders.values(), coordinator];
-  return [...offers].map(([peer, { roles, load, stability, ready, apps }]) => ({
+  return [...offers].map(([peer, { roles, load, stability, ready }]) => ({
     peer,
     roles,
     stability,
     ready,
-    apps,
     load: load + held.filter((holder) => holder === peer).length,
   }));
 };
@@ -60,18 +57,13 @@ export function rolesWithout(leaving: PeerId, offers: ReadonlyMap<PeerId, Offere
 /** A planned hand-over is worth its gap only where loads differ by so much. */
 export const HAND_OVER_DIFFERENCE = 2;
 
-/** Apps lose their server with a gateway that does not know them. Other roles have nothing to do with apps. */
-const suits = (role: Role, { apps }: Candidate): boolean => apps || role !== 'gateway';
-
-/** The least loaded peer, then the longest up, then the smallest id. Ready peers come first, and for the gateway those
- *  with a server for music apps before all others. */
+/** The least loaded peer, then the longest up, then the smallest id. Ready peers come first. */
 export function chooseHolder(role: Role, candidates: readonly Candidate[]): PeerId | null {
   const able = candidates.filter(({ roles }) => roles.includes(role));
-  return able.sort((a, b) => compare(role, a, b))[0]?.peer ?? null;
+  return able.sort(compare)[0]?.peer ?? null;
 }
 
-const compare = (role: Role, a: Candidate, b: Candidate): number =>
-  Number(suits(role, b)) - Number(suits(role, a)) ||
+const compare = (a: Candidate, b: Candidate): number =>
   Number(b.ready) - Number(a.ready) ||
   a.load - b.load ||
   b.stability - a.stability ||
@@ -86,7 +78,7 @@ export function chooseHandOver(holders: ReadonlyMap<Role, PeerId>, candidates: r
     if (!from) continue;
     const ready = candidates.filter((candidate) => candidate.ready && candidate.peer !== from.peer);
     const to = byPeer.get(chooseHolder(role, ready) as PeerId);
-    if (!to || (suits(role, from) && !suits(role, to))) continue;
+    if (!to) continue;
     const difference = from.load - to.load;
     if (difference < HAND_OVER_DIFFERENCE || difference <= (best?.difference ?? 0)) continue;
     best = { role, from: from.peer, to: to.peer, difference };

@@ -109,7 +109,7 @@ const WAKING_EFFECTS: ReadonlySet<CoordinationEffect['kind']> = new Set([
   'persist',
 ]);
 
-const NOTHING: Offer = { roles: [], load: 0, stability: 0, apps: true };
+const NOTHING: Offer = { roles: [], load: 0, stability: 0 };
 const LEASE_TIMERS: ReadonlySet<string> = new Set<LeaseTimer>(['lease', 'release']);
 
 export class Coordination {

@@ -340,7 +340,6 @@ export class Duties extends EventEmitter<DutiesEvents> {
       roles,
       load: Math.round(2 * this.#load(now)),
       stability: Math.floor(Math.log2(1 + upMs / 60_000)),
-      apps: true,
     };
     this.feed({ kind: 'linked', links: links() });
     this.feed({ kind: 'able', offer, ready: upMs >= READY_MS && isSynced() });

@@ -25,14 +25,11 @@ export const FAILED_MS: Millis = 600_000;
 /** Between two planned hand-overs; and that long after a takeover, while everybody is still coming. */
 const HAND_OVER_EVERY_MS: Millis = 600_000;
 const SETTLED_MS: Millis = 60_000;
-/** Between two moves for music apps. A machine with a bad line would otherwise lose the gateway and get it back all the
- *  time. */
-const FOR_APPS_EVERY_MS: Millis = 60_000;
 const TICK_MS: Millis = 100;
 /** While nothing is pending. It is short enough to notice a silent holder well before UNCONFIRMED_MS has passed. */
 const SETTLED_TICK_MS: Millis = 1_000;
 
-export type HandOverReason = 'first' | 'died' | 'left' | 'silent' | 'unheard' | 'balance' | 'apps' | ReleaseReason;
+export type HandOverReason = 'first' | 'died' | 'left' | 'silent' | 'unheard' | 'balance' | ReleaseReason;
 
 export type GrantTimer = 'grants';
 
@@ -91,7 +88,6 @@ export class Grants {
   readonly #barred = new Map<string, Bar>();
   readonly #since: Millis;
   #handedOverAt: Millis;
-  #movedForAppsAt: Millis = Number.NEGATIVE_INFINITY;
   #number = 0;
   #tickDueAt: Millis = Number.POSITIVE_INFINITY;
 
@@ -269,7 +265,7 @@ export class Grants {
         effects.push(this.#revoke(role, slot.holder));
       } else if (!slot.claimed && now - slot.saidAt >= GRANT_EVERY_MS) effects.push(...this.#say(role, slot, now));
     }
-    return [...effects, ...this.#moveForApps(now), ...this.#balance(now), ...this.#plan(now), this.#tick(now)];
+    return [...effects, ...this.#balance(now), ...this.#plan(now), this.#tick(now)];
   }
 
   /** Somebody has much and somebody little: one role passes. */
@@ -278,25 +274,14 @@ export class Grants {
     const handOver = chooseHandOver(this.holders, this.#candidates());
     if (!handOver) return [];
     this.#handedOverAt = now;
-    return [this.#pass(handOver.role, handOver.to, 'balance')];
-  }
-
-  /** The gateway passes from a machine without a server for music apps to one that has it, as soon as there is one. */
-  #moveForApps(now: Millis): GrantEffect[] {
-    const holder = this.#slots.get('gateway')?.holder;
-    const isWithout = holder !== undefined && this.#offers.get(holder)?.apps === false;
-    if (!isWithout || now - this.#movedForAppsAt < FOR_APPS_EVERY_MS) return [];
-    const to = chooseHolder('gateway', this.#able('gateway', now).filter(({ apps }) => apps));
-    if (to === null) return [];
-    this.#movedForAppsAt = now;
-    return [this.#pass('gateway', to, 'apps')];
+    return [this.#pass(handOver.role, handOver.to)];
   }
 
   /** Takes a role back from its holder, for another one. */
-  #pass(role: Role, next: PeerId, why: 'balance' | 'apps'): GrantEffect {
+  #pass(role: Role, next: PeerId): GrantEffect {
     const { holder, number, heldUntil } = this.#slots.get(role) as Slot;
     this.#slots.delete(role);
-    this.#vacancies.set(role, { freeAt: heldUntil + CLOCKS_APART_MS, former: holder, number, why, next });
+    this.#vacancies.set(role, { freeAt: heldUntil + CLOCKS_APART_MS, former: holder, number, why: 'balance', next });
     return this.#revoke(role, holder);
   }
 

@@ -22,7 +22,7 @@ export interface RoleAnswer {
 
 /** A holder's own word on its service. */
 export type HolderHealth = ServiceState & {
-  /** Time since it holds the role. Undefined from peers of earlier versions. */
+  /** Time since it holds the role. Undefined if it has just lost it. */
   readonly heldMs?: Millis | undefined;
 };
 
@@ -120,7 +120,6 @@ export class RoleCalls {
     if (holder === self) return health(role);
     const [why, held, running] = check.list(await ask(holder, ROLE_METHOD, [role, null, null]), 1);
     const heldMs = held === undefined ? undefined : check.count(held);
-    // Release 0.6 and earlier don't say whether the service is running.
     const details = { heldMs, ...(typeof running === 'boolean' && { running }) };
     return why === null ? { healthy: true, ...details } : { healthy: false, why: check.text(why, 256), ...details };
   }

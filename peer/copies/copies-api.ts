@@ -66,7 +66,7 @@ export class CopiesApi {
     const counted = { ...this.#toJson(await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
     if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };
-    // Older releases don't say which files are affected, so none of their originals is relied on.
+    // Until a computer has said which files are affected, none of its originals is relied on.
     const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
     const doubts = { ...roll, missing: new Set(unknown) };
     const { total, bytes, songs } = await copies.vanishingWith(peer, doubts);

@@ -146,7 +146,7 @@ export class CopyRequests {
 
     copying.whenLow(() => {
       if (from === self) director.low();
-      // Releases before 0.4 don't know this request, and hand out more in their next round.
+      // If this request is lost, the director hands out more in its next round.
       else members.ask(from, MORE_COPIES_METHOD, []).catch(() => undefined);
     });
     return { unknown, refused };

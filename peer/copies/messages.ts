@@ -43,13 +43,12 @@ export interface Room {
   readonly missing: boolean | undefined;
   /** The hash of all that it has written: it stays, can read its music folders, knows that the asker leaves, and has said what it dropped before it knew. */
   readonly log: Uint8Array | undefined;
-  /** Released versions don't report this. */
-  readonly space?: CacheSpace | undefined;
+  readonly space: CacheSpace;
   /** No other computer on its LAN stays, so if it leaves, other LANs have to take its songs. */
   readonly isAlone?: boolean;
   /** It holds the role `music` on its subnet, and has not left the planning to another subnet's holder. */
   readonly plans?: boolean;
-  /** Space that nothing else needs, for the spares of spares.ts. Releases before 0.5 make none. */
+  /** Space that nothing else needs, for the spares of spares.ts. */
   readonly surplusBytes?: number;
 }
 
@@ -94,17 +93,17 @@ export const encodeRoom = ({
   scanning ?? null,
   log ?? null,
   missing ?? null,
-  space ? SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))) : null,
+  SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))),
   isAlone === true,
   plans === true,
   Math.floor(surplusBytes),
 ];
 
-/** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
+/** @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
   const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone, plans, surplus] = checkAnswer.list(
     answer,
-    3,
+    12,
   );
   const told = checkAnswer.list(payloads).slice(0, JOBS_TOLD_MAX);
   return {
@@ -112,11 +111,11 @@ export function decodeRoom(answer: unknown): Room {
     uptimeMs: checkAnswer.count(uptimeMs),
     payloads: told.map((payload) => checkAnswer.id<PayloadId>(payload)),
     busy: busy === true,
-    slots: Math.min(COPIES_QUEUED_MAX, slots === undefined ? Math.max(0, COPIES_QUEUED_MAX - told.length) : checkAnswer.count(slots)),
+    slots: Math.min(COPIES_QUEUED_MAX, checkAnswer.count(slots)),
     scanning: typeof scanning === 'boolean' ? scanning : undefined,
     log: log == null ? undefined : checkAnswer.bytes(log, { exactly: VECTOR_HASH_BYTES }),
     missing: typeof missing === 'boolean' ? missing : undefined,
-    ...(space != null && { space: decodeSpace(space) }),
+    space: decodeSpace(space),
     ...(alone === true && { isAlone: true }),
     ...(plans === true && { plans }),
     ...(Boolean(surplus) && { surplusBytes: checkAnswer.count(surplus) }),

@@ -32,10 +32,8 @@ function roundedUp(bytes: number): number {
   return Math.ceil(bytes / step) * step;
 }
 
-/** A computer's space for further copies. Unknown space is assumed to suffice, and older versions report none while
- *  they play music. */
-const spareIn = (room: Room | undefined): number =>
-  room?.space?.spareBytes ?? (room === undefined || room.busy || room.payloads.length > 0 ? Infinity : room.roomBytes);
+/** A computer's space for further copies. Unknown space is assumed to suffice. */
+const spareIn = (room: Room | undefined): number => room?.space.spareBytes ?? Infinity;
 
 export class Space {
   readonly #options: SpaceOptions;

@@ -140,7 +140,7 @@ export const smallFrames: Rule = ({ machines }) => {
 };
 
 export const weakConnection: Rule = ({ machines }) => {
-  const weak = machines.filter(({ questions, isOlder }) => !isOlder && (percentLost(questions) ?? 0) >= WEAK_PERCENT);
+  const weak = machines.filter(({ questions }) => (percentLost(questions) ?? 0) >= WEAK_PERCENT);
   const [first] = weak;
   if (!first) return undefined;
   return {

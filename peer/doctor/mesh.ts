@@ -8,7 +8,7 @@ export interface MeshJson {
   readonly id: PeerId;
   readonly name: string;
   readonly address: string;
-  /** Figures are null where nothing was measured: the machine is silent, or of an earlier version. */
+  /** Figures are null where nothing was measured, because the machine is silent. */
   readonly roundTripMs: Millis | null;
   readonly jitterMs: Millis | null;
   readonly lossPercent: number | null;
@@ -31,13 +31,13 @@ export const meshRow = (machine: ProbedMachine, calls: number): MeshJson => ({
   address: machine.address ? formatAddress(machine.address) : '',
   roundTripMs: rounded(median(machine.roundTripsMs)),
   jitterMs: rounded(jitterOf(machine.roundTripsMs)),
-  lossPercent: machine.isOlder ? null : percentLost(machine.questions),
+  lossPercent: percentLost(machine.questions),
   multicastLossPercent: {
     there:
       machine.isDistant || machine.callsHeard === undefined
         ? null
         : percentLost({ sent: calls, arrived: machine.callsHeard }),
-    here: machine.isDistant || machine.isOlder ? null : percentLost(machine.multicastReplies.members),
+    here: machine.isDistant ? null : percentLost(machine.multicastReplies.members),
   },
   bytesMax: SIZES.findLast((size) => machine.sizes[size].arrived > 0) ?? null,
   answers: machine.answers,

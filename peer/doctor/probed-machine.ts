@@ -32,15 +32,11 @@ export class ProbedMachine {
   heardAt: Address | undefined;
   /** Addresses known from before, and from other machines. */
   readonly knownAt = new Map<string, Address>();
-  /** Whether it was found by DNS-SD. */
-  isNamed = false;
   /** Its protocol version according to DNS-SD; 0 if unknown. */
   version = 0;
-  /** True for an earlier version, which answers pings but not probes, so that little can be measured. */
-  isOlder = false;
   /** The number of unsolicited multicasts received from it. */
   beats = 0;
-  /** The number of our multicast probes that it received; undefined if it doesn't count them. */
+  /** The number of our multicast probes that it received; undefined until it has replied to a probe. */
   callsHeard: number | undefined;
   /** The replies that we asked it to send to each multicast group. Every peer is in `members`, and `checks` is only
    *  joined for an examination. */
@@ -80,11 +76,7 @@ export class ProbedMachine {
 
   /** Whether none of its multicasts arrived, although it sent enough to be sure. */
   get isUnheard(): boolean {
-    return (
-      !this.isDistant &&
-      !this.isHeard &&
-      (this.isOlder ? !this.isNamed : this.multicastReplies.members.sent >= MULTICAST_REPLIES_MIN)
-    );
+    return !this.isDistant && !this.isHeard && this.multicastReplies.members.sent >= MULTICAST_REPLIES_MIN;
   }
 
   /** Whether it has answered a probe or a ping directly. */

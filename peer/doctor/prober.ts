@@ -92,7 +92,6 @@ export class Prober {
 
       const machine = this.#findOrAddMachine(peer);
       if (!machine) return;
-      machine.isNamed = true;
       machine.name = name;
       machine.version = version;
       machine.heardAt ??= { host, port };
@@ -133,10 +132,8 @@ export class Prober {
       this.#groups[0]?.send(this.#createProbe({ answer: 'sender' }), address);
   }
 
-  /** Probes an address. Also sends a ping, because older versions don't know probes. */
   probeAddress({ host, port }: Address): void {
     this.#unicast.send(this.#createProbe({ answer: 'sender' }), host, port);
-    this.#unicast.send(this.#createPing(), host, port);
   }
 
   /**
@@ -235,10 +232,9 @@ export class Prober {
 
     if (message?.kind === 'probed') this.#onReply(machine, message, { host, port }, group);
     else if (message?.kind === 'challenge' && !group) {
-      // A challenge is the reply to our ping. The machine counts as an older version until it replies to a probe.
+      // A challenge is the reply to our ping.
       machine.answersAt ??= { host, port };
       machine.answeredFrom.set(host, { host, port });
-      machine.isOlder ||= machine.callsHeard === undefined;
     } else if (group === 'members') {
       machine.beats += 1;
       if (message?.kind === 'beat') machine.heardAt = { host, port: message.port };
@@ -252,7 +248,6 @@ export class Prober {
     group: GroupName | undefined,
   ): void {
     if (run !== this.#run) return;
-    machine.isOlder = false;
     machine.callsHeard = Math.max(machine.callsHeard ?? 0, heard);
 
     if (answer !== 'sender') {

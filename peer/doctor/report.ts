@@ -29,7 +29,7 @@ export interface ReportSources extends Examination {
 const versionIn = (text?: string | null): string | null => /^\d+\.[\d./]{0,16}\d/.exec(text ?? '')?.[0] ?? null;
 
 const peerOf = ({ peer, network, election, catalog, replication, disk, database }: StatusJson): object => ({
-  version: versionIn(peer.version) ?? 'before 0.4.0',
+  version: versionIn(peer.version),
   uptimeMs: peer.uptimeMs,
   network: { open: network.open, mode: network.mode, protocol: network.version, tunnels: network.tunnels?.length },
   finding: network.finding?.id ?? null,
@@ -66,7 +66,7 @@ export async function reportOf(sources: ReportSources): Promise<object> {
   const ask = async (read: (peer: RunningPeer) => Promise<object>): Promise<object> => {
     if (!running) return { unavailable: sources.isBusy ? 'not responding' : 'not running' };
     return read(running).catch((error: unknown) => ({
-      unavailable: codeOf(error) === 'NOT_FOUND' ? 'older version' : (codeOf(error) ?? 'failed'),
+      unavailable: codeOf(error) ?? 'failed',
     }));
   };
   return {

@@ -17,8 +17,6 @@ export function unreachableAdvice(member: UnreachableJson): string {
       return `This computer has no VPN address. Connect it to the same WireGuard or Tailscale network as ${name}.`;
     case 'no-tunnel-there':
       return `${name} has no VPN address. Connect it to your WireGuard or Tailscale network.`;
-    case 'older-version':
-      return `${name} runs an older version, which doesn't share its VPN address. Update spotify-peer on it.`;
     case 'tunnel-blocked':
       return `${name} doesn't respond at its VPN address, ${member.tunnel}. Check that each computer is a peer in the other's WireGuard configuration, or that your Tailscale access rules allow the connection.`;
     default:

@@ -27,7 +27,7 @@ export class Successions {
   readonly #task: Task;
   #version = 0;
   /** Deleted songs whose replacement is on another computer. That computer gets one round to record it. Then this one
-   *  does, because the other may run a release before 0.3. */
+   *  does, because the other may be offline. */
   #waiting = new Set<SongId>();
 
   constructor(options: SuccessionsOptions) {

@@ -1,9 +1,9 @@
 // The playback activity that machines report to each other: where each is sending songs, who is listening through it,
-// and which devices are connected to it. Earlier versions omit the devices.
+// and which devices are connected to it.
 // CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if it plays on that machine, ms since]…],
 // [[device, type, person, 1 if it plays on that machine, offset in µs or null, network speaker?]…],
-// [device without audio output…]?]
-// A network speaker is [name, volume or null, 1 if this machine drives it, problem or null, problem code?].
+// [device without audio output…]]
+// A network speaker is [name, volume or null, 1 if this machine drives it, problem or null, problem code or null].
 import { DEVICE_TYPES, SPEAKER_PROBLEM_CODES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
@@ -65,7 +65,7 @@ export const encodeActivity = ({ sends, listeners, devices }: Activity): unknown
 
 /** @throws PeerError BAD_MESSAGE */
 export function decodeActivity(value: unknown): Activity {
-  const [sends, listeners, devices = [], withoutOutput = []] = check.list(value, 2);
+  const [sends, listeners, devices, withoutOutput] = check.list(value, 4);
   const silent = new Set(check.list(withoutOutput).map((id) => check.id<DeviceId>(id)));
   return {
     sends: check.list(sends).map((sending) => {

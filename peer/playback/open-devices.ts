@@ -27,7 +27,6 @@ export interface NetworkSpeakerState {
   readonly isDriven: boolean;
   /** The reason that it last failed to play. */
   readonly problem: string | undefined;
-  /** Release 0.3 sends none. */
   readonly problemCode?: SpeakerProblemCode | undefined;
 }
 

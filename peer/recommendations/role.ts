@@ -1,7 +1,6 @@
 // Both ends of the calls to the `recommendations` role, whose holder makes mixes and archives of listening for the
-// other computers. A caller that gets no usable answer does the work itself: the role may have no holder, or one that
-// runs a release before 0.3, whose service has no methods. A caller in a resting (idle) house doesn't ask at all,
-// because a call would wake every computer for somebody who is only reading.
+// other computers. A caller that gets no usable answer does the work itself: the role may have no holder. A caller in a
+// resting (idle) house doesn't ask at all, because a call would wake every computer for somebody who is only reading.
 //
 // `mixes` [profile, edition] -> [mix record, …], or null if the holder would make another edition
 // `sittings` [profile, offset] -> [fingerprint, total bytes, part of the archive], or null if the history isn't shared

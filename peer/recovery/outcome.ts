@@ -27,7 +27,6 @@ const REASONS: Readonly<Record<string, ObstacleReason>> = {
   EROFS: 'read-only',
   INBOX_OFFLINE: 'offline',
   TIMED_OUT: 'offline',
-  UNSUPPORTED: 'old-release',
 };
 
 /** An error that stops the work for a reason which the outcome reports, such as a computer that is offline. */

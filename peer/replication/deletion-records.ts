@@ -15,11 +15,9 @@
 // - Moving or retagging a file leaves no record, unless it loses its title tag. A file counts as retagged if its path
 //   now has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after
 //   the deletion. In the second case, the record exists until the new file has been read.
-// - Other peers write a record when release 0.1 or 0.2 deletes a file, and when they have a copy of a retagged file and
-//   can't get the new tags (peer/copies/trash/outdated-copies.ts).
+// - Other peers write a record when they have a copy of a retagged file and can't get the new tags
+//   (peer/copies/trash/outdated-copies.ts).
 // - Records from all origins move with the user data when a peer changes networks.
-// - After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
-//   and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import {

@@ -20,7 +20,7 @@ export interface OpenDelta {
 /** @throws PeerError BAD_MESSAGE */
 export const unframe = (frame: Uint8Array): unknown => decode(frame, { bytesMax: FRAME_BYTES_MAX, code: 'BAD_MESSAGE' });
 
-/** Too large a vector is sent as null. Released versions then skip its origin, and others use `sync.part`. */
+/** Too large a vector is sent as null. The receiver then uses `sync.part`. */
 export const vectorFrame = (vector: Vector): Uint8Array => encode(fitsFrame(vector) ? vectorToTuples(vector) : null);
 
 export const fitsFrame = (vector: Vector): boolean => vector.size <= EPOCHS_PER_FRAME_MAX;

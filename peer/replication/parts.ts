@@ -91,7 +91,7 @@ export async function* partFrames(replica: Sender, params: readonly unknown[]): 
   }
 }
 
-/** @throws PeerError BAD_MESSAGE, BAD_OPERATION, UNSUPPORTED from a release before 0.3, or the connection's error */
+/** @throws PeerError BAD_MESSAGE, BAD_OPERATION, or the connection's error */
 export async function fetchPart(ask: AskForPart, request: PartRequest): Promise<Part> {
   const { origin, known, after, positions } = request;
   const epochs = [...after].map(([epoch, from]) => [idToBytes(epoch), from]);

@@ -8,7 +8,6 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Clock } from '../../lib/time.ts';
 import { headOf, type Vector } from '../../lib/protocol/vector.ts';
-import type { Aside } from '../../storage/aside.ts';
 import { isDownload } from '../../storage/stores/incoming-deltas.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -154,10 +153,6 @@ export class Replica {
   }
 
   /** Where large deltas lie on their way in. */
-  get aside(): Aside {
-    return this.#store.aside;
-  }
-
   /** The large delta that is partly merged. */
   get merging(): Merging | null {
     return this.#machine.ledger.merging;

@@ -78,7 +78,7 @@ export class Transfers {
     }
   }
 
-  report(origin: PeerId, { done, total }: Pick<TransferProgress, 'done' | 'total'>): void {
+  #report(origin: PeerId, { done, total }: Pick<TransferProgress, 'done' | 'total'>): void {
     this.#receiving.set(origin, { origin, stage: 'receiving', done, total });
     this.#onProgress();
   }
@@ -109,7 +109,7 @@ export class Transfers {
     let unsaved: readonly Operation[] = [];
     do {
       const { base, reached, target } = download;
-      if (saved) this.report(origin, { done: distance(base, reached), total: distance(base, target) });
+      if (saved) this.#report(origin, { done: distance(base, reached), total: distance(base, target) });
 
       const known = target.size > 0 ? target : base;
       const part = await fetchPart(ask, { origin, known, after: nextEpochs(reached, target), positions });

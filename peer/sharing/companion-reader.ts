@@ -19,7 +19,7 @@ import type { ByteHandler } from './server.ts';
 import { hereOrFetched, unlessAborted } from './waiting.ts';
 
 /** The wait for a computer that has the companion. It is short, because a page without a picture is better than a late
- *  one, and older releases refuse the request. */
+ *  one. */
 const PATIENCE_MS: Millis = 300;
 /** Companions stay in memory for this long, because other computers ask for them piece by piece. */
 const KEPT_MS: Millis = 30_000;

@@ -3,15 +3,13 @@
 //
 //     manifest  [payload, offset]        at most 128 KiB of the payload's manifest from `offset`
 //     chunk     [payload, index, urgency, count]  1 to `count` consecutive chunks. The sender verifies them if `count`
-//                                        is 1. Releases up to 0.6 omit and ignore `count`.
-//     have      [payload]                CBOR [bitmap or null, []]: which chunks are here; null is all. Only commit 07184c4 asks it
+//                                        is 1.
 //     edge      [file, edge, offset]     at most 128 KiB of what precedes (0) or follows (1) the file's payload
 //     companion [id, file, offset]       at most 128 KiB of the picture or lyrics with that id, which lie beside that music file
 //
-// Ids are 16 bytes; urgency is 0 when a listener needs it soon, 1 later, 2 for a copy, and 0 where it is missing. Refusals carry codes: BAD_MESSAGE (not such a tuple), NOT_FOUND (nothing of that is here),
+// Ids are 16 bytes; urgency is 0 when a listener needs it soon, 1 later, 2 for a copy. Refusals carry codes: BAD_MESSAGE (not such a tuple), NOT_FOUND (nothing of that is here),
 // CHUNK_UNAVAILABLE (a partly cached song without that chunk), FILE_CHANGED (it was here until just now),
 // UNREADABLE (its disk is away).
-import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, ID_BYTES, idFromBytes, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import { BATCH_CHUNKS_MAX } from '../../lib/limits.ts';
@@ -35,7 +33,6 @@ export const MANIFEST_METHOD = 'manifest';
 export const CHUNK_METHOD = 'chunk';
 export const EDGE_METHOD = 'edge';
 export const COMPANION_METHOD = 'companion';
-export const HAVE_METHOD = 'have';
 
 const EDGES: readonly Edge[] = ['prefix', 'suffix'];
 
@@ -49,9 +46,6 @@ export interface ChunkRequest {
   readonly urgency: Urgency;
   readonly chunks: number;
 }
-
-/** Which chunks somebody has: all, or those whose bits are set (bit i of byte i >> 3). */
-export type Holds = 'all' | Uint8Array;
 
 export const manifestParams = (payload: PayloadId, offset: number): unknown => [idToBytes(payload), offset];
 export const chunkParams = (payload: PayloadId, index: number, urgency: Urgency, chunks = 1): unknown =>
@@ -69,19 +63,11 @@ export function parsePayloadParams(params: unknown): { readonly payload: Payload
 /** @throws PeerError BAD_MESSAGE */
 export function parseChunkParams(params: unknown): ChunkRequest {
   const { payload, number: index } = parsePayloadParams(params);
-  const [, , given = 0, asked = 1] = params as readonly unknown[];
+  const [, , given, asked] = tuple(params, 4);
   const chunks = Math.min(BATCH_CHUNKS_MAX, Math.max(1, count(asked)));
   // One that a later version invents is not in a hurry for us.
   return { payload, index, urgency: URGENCIES[count(given)] ?? 'background', chunks };
 }
-
-/** @throws PeerError BAD_MESSAGE */
-export function parseHaveParams(params: unknown): PayloadId {
-  const [payload] = tuple(params, 1);
-  return id<PayloadId>(payload);
-}
-
-export const encodeHolds = (holds: Holds): Uint8Array => encode([holds === 'all' ? null : holds, []]);
 
 /** @throws PeerError BAD_MESSAGE */
 export function parseEdgeParams(params: unknown): { readonly file: FileId; readonly edge: Edge; readonly offset: number } {

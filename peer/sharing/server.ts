@@ -13,13 +13,9 @@ import {
   CHUNK_METHOD,
   type ChunkRequest,
   EDGE_METHOD,
-  encodeHolds,
-  HAVE_METHOD,
-  type Holds,
   MANIFEST_METHOD,
   parseChunkParams,
   parseEdgeParams,
-  parseHaveParams,
   parsePayloadParams,
 } from './requests.ts';
 import { UploadQueue } from './upload-queue.ts';
@@ -116,15 +112,6 @@ export function chunkHandlers({
     }
   };
 
-  // Commit 07184c4 asks this before it fetches.
-  const have: ByteHandler = async (params) => {
-    const payload = parseHaveParams(params);
-    const own = await local.manifestOf(payload).catch(() => null);
-    const holds: Holds | undefined = own !== null || cache.complete(payload) ? 'all' : cache.bitmapOf(payload);
-    if (holds === undefined) throw new PeerError('NOT_FOUND', 'that payload is not here');
-    return { bytes: encodeHolds(holds) };
-  };
-
   const edge: ByteHandler = async (params, { signal }) => {
     const { file, edge: side, offset } = parseEdgeParams(params);
     const copy = cached(cache.payloadOf(file) !== undefined, () => cache.readEdgePiece(file, side, offset));
@@ -137,7 +124,6 @@ export function chunkHandlers({
   return new Map([
     [MANIFEST_METHOD, manifest],
     [CHUNK_METHOD, chunk],
-    [HAVE_METHOD, have],
     [EDGE_METHOD, edge],
   ]);
 }

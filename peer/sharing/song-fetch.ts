@@ -109,7 +109,7 @@ export class SongFetch {
   readonly #wanted = new Map<number, WantedChunk>();
   /** The providers that deliver other songs but not this one, as when one of their disks hangs. */
   readonly #stuck = new Set<PeerId>();
-  /** The providers that didn't deliver a whole batch: older releases, and those with a damaged file or only a copy. */
+  /** The providers that didn't deliver a whole batch: those with a damaged file, or only a copy. */
   readonly #unbatched = new Set<PeerId>();
   #manifest: Promise<Uint8Array>;
   #hasManifest: boolean;

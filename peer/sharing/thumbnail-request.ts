@@ -2,8 +2,8 @@
 // computer that has the cover is trusted, and only the form of its answer is checked.
 //
 // `thumbnail` [cover 16, song 16, longest side, must be a JPEG, offset] -> bytes: up to 128 KiB of the scaled cover, if
-// the responder provides a file with it. The last piece is shorter. After any error, such as UNSUPPORTED from releases
-// up to 0.4, the requester fetches the original.
+// the responder provides a file with it. The last piece is shorter. After any error, the requester fetches the
+// original.
 import { checker } from '../../lib/check.ts';
 import { idToBytes, type SongId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX, THUMBNAIL_BYTES_MAX, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -38,7 +38,6 @@ export function parseThumbnailParams(params: unknown): ThumbnailRequest & { read
   };
 }
 
-/** @throws PeerError UNSUPPORTED from release 0.4 and earlier */
 export function requestThumbnail(
   link: ChunkLink,
   { cover, song, side, jpeg }: ThumbnailRequest,

@@ -155,7 +155,7 @@ export class WebPages {
     const { link, port, hosts = [], names = [], tunnels = [] } = server;
     // The source address of an incoming connection may be that of a router that translates addresses.
     const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
-    // Open networks and releases before 0.3 don't say which addresses are in tunnels. A container advertises its host's.
+    // Open networks don't say which addresses are in tunnels. A container advertises its host's.
     const candidates = tunnels.length > 0 ? tunnels : [...names.filter(isTailscaleAddress), ...hosts];
     const choice = chooseHost({ ...link, isOwnHost, isDistant, tunnels: candidates }, browser);
     return choice && { ...choice, port };

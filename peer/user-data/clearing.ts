@@ -3,12 +3,11 @@
 //
 // Times only matter where there is no position:
 // - When a computer that was out of reach learns of a clearing, it extends it to its own plays from before that time,
-//   unless the time is in the future. Releases up to 0.3 don't, so updated computers show those plays.
+//   unless the time is in the future.
 // - Imported plays are accepted, and those that earlier imports have recorded no longer count.
 // - A backup's plays are refused up to the clearing's time or, if that is in the future, up to the latest cleared play.
 // - A clearing by a release up to 0.3 hides the plays up to its time, except those that an updated computer recorded
 //   after learning of it.
-// - Releases up to 0.3 read only the time of a clearing, and hide every play up to it.
 import type { PeerId } from '../../lib/ids.ts';
 import type { Stamp } from '../../lib/protocol/operation.ts';
 import * as codec from '../../lib/records/codecs.ts';

@@ -149,11 +149,6 @@ export class ChunkCache {
     return this.#songs.all.get(payload)?.has(index) ?? false;
   }
 
-  /** A copy: bit i of byte i >> 3 says that chunk i is here. @returns undefined when the song is not */
-  bitmapOf(payload: PayloadId): Uint8Array | undefined {
-    return this.#songs.all.get(payload)?.bitmap.slice();
-  }
-
   /** Files whose edges are here. */
   filesOf(payload: PayloadId): readonly FileId[] {
     return [...(this.#songs.all.get(payload)?.edges.keys() ?? [])];

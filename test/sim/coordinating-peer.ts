@@ -62,7 +62,7 @@ export class CoordinatingPeer implements SimPeer {
     this.#startedAt = env.now();
     // some machines may hold only some roles
     const roles = offered ?? (random() < 0.3 ? ROLES.filter(() => random() < 0.5) : [...ROLES]);
-    this.offer = { roles, load: 0, stability: 0, apps: true };
+    this.offer = { roles, load: 0, stability: 0 };
     this.#paces = paces;
     this.canRest = paces !== undefined && random() >= paces.cannotRest;
     this.membership = createMembership({ self: this.self, random, activeForMs: paces?.activeForMs });

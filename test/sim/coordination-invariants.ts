@@ -30,7 +30,7 @@ const PUNCTUAL_MS: Millis = 100;
 const INTRODUCED_MS: Millis = 4_000;
 /** What a hand-over is for, although its former holder lives. A lease may run out where much is late or lost. */
 const WANTED: ReadonlySet<HandOverReason> = new Set<HandOverReason>([
-  'balance', 'apps', 'failed', 'unable', 'leaving', 'left', 'expired',
+  'balance', 'failed', 'unable', 'leaving', 'left', 'expired',
 ]);
 /** Lost more often than that, and among fewer, beats may fail to come for as long as a verdict takes. */
 const FEW = 5;

@@ -59,8 +59,6 @@ interface Machine {
   site: string;
   roles: readonly Role[];
   load: number;
-  /** Can music apps log in there? */
-  apps: boolean;
   /** Whether it has a reason to be active. Most cases are about the active pace. */
   isBusy: boolean;
   /** Streams that live, where it is not as many as the room finds. */
@@ -125,7 +123,6 @@ export class Room {
         site: 'home',
         roles: ROLES,
         load: 0,
-        apps: true,
         isBusy: true,
         links: null,
         boots: 0,
@@ -443,8 +440,8 @@ export class Room {
     return this.#passes(a, b) || this.#passes(b, a);
   }
 
-  #offer({ machine: { roles, load, apps } }: Process): Offer {
-    return { roles, load, stability: 0, apps };
+  #offer({ machine: { roles, load } }: Process): Offer {
+    return { roles, load, stability: 0 };
   }
 
   /** As in lib/driver.ts, an input that an effect leads to waits until the step has been carried out. */

@@ -1,9 +1,8 @@
 // Tracks the deletions emptied from the trash. An emptying names the deletion records that its computer had seen, so it
 // never reaches a song that was deleted later or elsewhere. The time in a record only serves as part of its name.
 //
-// Release 0.3 reads and writes only the time, and ignores the `gone/trash` registers. Its emptying applies to the
-// deletions that are earlier in both wall time and logical time, and is ignored while it is more than a minute in the
-// future. Emptying part of the trash writes no time, so release 0.3 keeps those copies until they expire.
+// Release 0.3 stored only the time of an emptying. That applies to the deletions that are earlier in both wall time and
+// logical time, and is ignored while it is more than a minute in the future.
 //
 // A register names up to 256 deletions. A copy is deleted once all deletion records of its song are named.
 import { randomId, type SongId } from '../../../lib/ids.ts';
@@ -34,7 +33,7 @@ const NAMED_EMPTYING = defineValue({ deletions: codec.list(deletionField) });
 const LAST_EMPTYING = defineValue({
   /** The wall time at which the whole trash was emptied. */
   atMs: codec.count,
-  /** Whether the deletions were also named, so that only release 0.3 needs the time. */
+  /** Whether the deletions were also named, so that the time empties nothing. */
   isNamed: codec.flag,
 });
 
@@ -116,7 +115,7 @@ export class Emptyings {
     }
   }
 
-  /** The changes that empty only these deletions. They have no time, which would make release 0.3 empty everything. */
+  /** The changes that empty only these deletions. */
   changesFor(listed: readonly Deletion[]): Change[] {
     const deletions = listed.filter((one) => !this.#named.has(deletionName(one)));
     const changes: Change[] = [];

@@ -161,7 +161,7 @@ export class Trash {
     return this.#writeEmptying(this.#emptyings.changesForAll([...records, ...this.#expiredRecords()]));
   }
 
-  /** Like `empty`, for those of these songs that are listed. Release 0.3 keeps its copies until they expire. */
+  /** Like `empty`, for those of these songs that are listed. */
   async remove(
     songs: readonly SongId[],
   ): Promise<{ readonly acknowledged: Acknowledgement; readonly removed: number }> {
@@ -289,8 +289,7 @@ export class Trash {
     const records = recordsOf(library, song);
     for (const record of records) this.#startRetention(record);
 
-    // A disappearance is remembered until its record has arrived. For a deletion by a release before 0.3, the record
-    // is still to be written, and a song that is stale again may have a new one.
+    // A disappearance is remembered until its record has arrived. A song that is stale again may have a new one.
     const mayGetRecord = library.entry(song) === undefined || this.#staleSongs.has(song);
     if (!mayGetRecord) this.#justDisappeared.delete(song);
 

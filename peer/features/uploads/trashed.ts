@@ -1,6 +1,5 @@
 // The songs of undone uploads on all computers, which the trash lists beside deleted songs. Each computer announces
 // its changes, and its last list is remembered while it is offline.
-import { codeOf } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { type Millis, systemClock, within } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -113,8 +112,7 @@ export class TrashedUploads {
           songs.map((song) => ({ ...song, computer: peer })),
         );
       },
-      // An older release has no undone uploads, and needn't be asked again at once.
-      (error: unknown) => codeOf(error) === 'UNSUPPORTED' || this.#asked.delete(peer),
+      () => this.#asked.delete(peer),
     );
     const asked: { atMs: Millis; answer: Promise<unknown> } = {
       atMs: clock.now(),

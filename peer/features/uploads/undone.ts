@@ -59,7 +59,7 @@ export class UndoneUploads {
   }
 
   /** Deletes the songs that have expired or were emptied from the trash. It may have been emptied while this computer
-   *  was offline, or through an older release. */
+   *  was offline. */
   async dropOverdue(): Promise<void> {
     if ((await this.#uploadsInTrash()).length === 0) return;
     const { trash } = await this.#options.context.core.session();

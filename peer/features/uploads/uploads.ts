@@ -228,7 +228,7 @@ export class MusicUploads {
     throw members.knows(peer) ? inboxOffline() : new PeerError('NOT_FOUND', 'there is no such upload');
   }
 
-  /** Leaves out computers that don't answer, which includes older releases. */
+  /** Leaves out computers that don't answer. */
   async #askAll<T>(ask: (receiver: Receiver) => Promise<T>): Promise<T[]> {
     const { core } = this.#context;
     const peers = new Set([core.id, ...(await core.session()).members.online()]);

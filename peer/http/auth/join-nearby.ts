@@ -52,8 +52,6 @@ async function startAttempt(address: Address, body: object): Promise<JoinAttempt
   });
 
   const json = JSON.parse(await readText(response.body));
-  if (response.status === 404)
-    throw needsCode("that computer runs an older version, which can't check a password without receiving it");
   if (json.error?.code === 'UNSUPPORTED') throw needsCode(NO_RECORD);
   if (json.error?.code === 'BUSY')
     throw new PeerError('BUSY', 'too many attempts; wait a minute, or use the join code');

@@ -61,7 +61,7 @@ export class Connection {
     this.dialled = dialled;
     this.remote = channel.remote;
     this.endpoints = channel.endpoints;
-    this.distant = leavesLan(channel.route, hello.route);
+    this.distant = leavesLan(channel.route, hello.route ?? channel.route);
     this.tunnelled = channel.route === 'tunnel';
     this.#channel = channel;
     this.#requester = new Requester(channel);

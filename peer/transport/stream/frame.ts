@@ -49,7 +49,7 @@ const LENGTH_BYTES = 4;
 const HEAD_BYTES = 5;
 export const FRAME_OVERHEAD_BYTES = LENGTH_BYTES + HEAD_BYTES;
 export const BODY_BYTES_MAX = FRAME_BYTES_MAX - FRAME_OVERHEAD_BYTES;
-/** The body of a `bytes` frame. Releases up to 0.6 only accept BODY_BYTES_MAX, and never ask for more. */
+/** The body of a `bytes` frame. */
 export const RAW_BYTES_MAX = BATCH_CHUNKS_MAX * CHUNK_BYTES;
 
 const SCRATCH_BYTES = 64 * 1024;

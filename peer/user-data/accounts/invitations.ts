@@ -87,7 +87,7 @@ export class Invitations {
       };
 
       await writer.write([
-        // Older releases don't lock accounts, so they would refuse this invitation while a locked account has the name.
+        // A locked account gives up its name.
         ...accounts.removalsOfUnusable(profile),
         ...replaced.map(deletion),
         { key: INVITATION_KEY.of({ id }), value: INVITATION.encode(record) },

@@ -1,9 +1,8 @@
-// Builds a queue from its session record and its list. The record holds a window: the part of the list that releases
-// before 0.3 take for the whole queue. This also works out what such a computer did to the window.
+// Builds a queue from its session record and its list. The record holds a window onto the list, which is now only the
+// current song. Releases before 0.3 took the window for the whole queue, so this also works out what they did to it.
 import type { SongId } from '../../../lib/ids.ts';
 import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
 import type { SongRelations } from '../base/song-relations.ts';
-import { outsideWindow } from './compat/queue-window.ts';
 import type { MergedList } from './merge-list.ts';
 import { toPickedSongs } from './queue-tracks.ts';
 import { entriesOfSongs, NO_SOURCE, type Queue, type QueueEntry } from './queue.ts';
@@ -11,8 +10,6 @@ import { checksumOf, type Cursor, type SessionRecord } from './session-record.ts
 
 export interface ReadQueue {
   readonly queue: Queue;
-  /** Index of the window's first song in the queue. */
-  readonly windowStart: number;
   /** Whether the queue is the stored list. If not, an older computer chose its songs. */
   readonly isListed: boolean;
 }
@@ -45,6 +42,18 @@ function inList(list: MergedList, cursor: Cursor, index: number, window: readonl
   return { entries: entries.toSpliced(place, 0, { id: cursor.entry, song, isAdded: false }), index: place };
 }
 
+/** Releases before 0.3 saved their edits and their new queues alike, as a whole window. If most of the window is still
+ *  there, it was an edit, and the songs outside the window stay.
+ *  @returns the entries before and after the window for an edit, and nothing for a new queue */
+function outsideWindow(entries: readonly QueueEntry[], cursor: Cursor, songs: readonly SongId[]): QueueEntry[][] {
+  const start = Math.max(0, indexOfEntry(entries, cursor.entry) - cursor.window.index);
+  const end = start + cursor.window.length;
+  const now = new Set(songs);
+  const kept = entries.slice(start, end).filter(({ song }) => now.has(song)).length;
+  const isEdit = kept > Math.max(1, cursor.window.length / 2);
+  return isEdit ? [entries.slice(0, start), entries.slice(end)] : [];
+}
+
 export function readQueue(record: SessionRecord, list: MergedList, recordings: SongRelations): ReadQueue {
   const { index, positionMs, playing, at, app, sounding, cursor, sleep } = record;
   const state = { positionMs, playing, at, app, sounding };
@@ -55,7 +64,7 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
     const place = inList(list, cursor, index, window);
     const { source, isComplete } = list;
     const queue = { ...state, ...place, songs: songsOf(place.entries), source, sleep, isComplete };
-    return { queue, windowStart: Math.max(0, place.index - index), isListed: true };
+    return { queue, isListed: true };
   }
 
   const inside = entriesOfSongs(window);
@@ -76,5 +85,5 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
     sleep: cursor && sleep?.kind === 'song' ? undefined : sleep,
     isComplete: true,
   };
-  return { queue, windowStart: before.length, isListed: false };
+  return { queue, isListed: false };
 }

@@ -298,7 +298,7 @@ t.test('a peer that may not hold a role answers a grant with unable', async (t) 
 /** A coordinator's grants, of peers that are named and have just been heard. */
 function grantsOf(names: readonly string[], { loads = {} }: { readonly loads?: Readonly<Record<string, number>> } = {}) {
   const self = names.at(-1) as PeerId;
-  const offers = new Map<PeerId, Offerer>(names.map((name) => [name as PeerId, { roles: ROLES, load: loads[name] ?? 0, stability: 0, apps: true, ready: true }]));
+  const offers = new Map<PeerId, Offerer>(names.map((name) => [name as PeerId, { roles: ROLES, load: loads[name] ?? 0, stability: 0, ready: true }]));
   const pulses = new Map<PeerId, HeardPulse>();
   let number = 0;
   const heard = (name: string, now: number, pulse: Partial<Pulse> = {}): void => {
@@ -359,75 +359,6 @@ t.test('where loads differ by two, one role passes in ten minutes, and is droppe
     const held = effects(played, 'hold').filter((hold) => hold.role === role && hold.who === to).at(-1) as Told;
     t.ok(dropped.at <= held.at, role);
   }
-});
-
-/** Updated machines, and others of a version without a server for apps. */
-const partlyUpdated = (...old: readonly string[]): { readonly prepare: (room: Room) => void } => ({
-  prepare: (room) => {
-    for (const name of old) room.machine(name).apps = false;
-  },
-});
-
-t.test('the gateway is a machine with a server for music apps, however busy, and stays there', async (t) => {
-  const played = play(['a', 'd', 'e'], {
-    until: BALANCED_MS,
-    prepare: (room) => {
-      partlyUpdated('a', 'e').prepare(room);
-      room.machine('d').load = 10;
-    },
-  });
-  t.same(played.room.holders('gateway'), ['d']);
-  t.ok(handOvers(played, 'gateway').length <= 2, 'it moves no more once it is there');
-});
-
-t.test('the first updated machine takes the gateway over within two seconds, and an old one when it goes', async (t) => {
-  const played = play(['a', 'e'], partlyUpdated('a'));
-  const { room } = played;
-  // the coordinator is of today, and may not be gateway itself
-  room.machine('e').roles = ROLES.filter((role) => role !== 'gateway');
-  room.run(SETTLED_MS + 5_000);
-  t.same(room.holders('gateway'), ['a']);
-  room.machine('b');
-  room.start('b');
-  room.run(SETTLED_MS + 7_000);
-  t.same(room.holders('gateway'), ['b']);
-  t.match(handOvers(played, 'gateway').at(-1), { from: 'a', to: 'b', why: 'apps' });
-  room.kill('b');
-  room.run(SETTLED_MS + 8_000);
-  t.same(room.holders('gateway'), ['a']);
-});
-
-t.test('where no machine has a server for music apps, the gateway stays where it is', async (t) => {
-  const played = play(['a', 'b', 'c'], { until: BALANCED_MS, ...partlyUpdated('a', 'b', 'c') });
-  t.equal(handOvers(played, 'gateway').length, 1);
-});
-
-t.test('a machine that loses the gateway again and again gets it back once a minute at most', async (t) => {
-  const names = ['a', 'b', 'c'];
-  const { grants, offers, heard } = grantsOf(names);
-  for (const old of ['a', 'c']) offers.set(old as PeerId, { ...(offers.get(old as PeerId) as Offerer), apps: false });
-  let [holder = ''] = grantedTo(grants.start(0), 'gateway');
-  let moves = 0;
-  let number = 1;
-  for (let now = 100; now < 300_000; now += 100) {
-    const effects: GrantEffect[] = [];
-    for (const name of names) {
-      heard(name, now, name === holder ? { claims: [{ role: 'gateway', number }] } : {});
-      effects.push(...grants.heard(name as PeerId, now));
-    }
-    // b lets go of it after a second, as with a lease that ran out
-    if (holder === 'b' && now % 1_000 === 0) {
-      const release = { kind: 'release', role: 'gateway', term: 1, number, why: 'expired' } as const;
-      effects.push(...grants.released('b' as PeerId, release, now));
-    }
-    effects.push(...grants.expired(now));
-    for (const effect of effects) {
-      if (effect.kind !== 'granted' || effect.role !== 'gateway') continue;
-      ({ to: holder, number } = effect);
-      if (holder === 'b') moves += 1;
-    }
-  }
-  t.ok(moves >= 3 && moves <= 6, `${moves} times in five minutes`);
 });
 
 t.test('where loads differ by one, no role passes', async (t) => {
@@ -494,7 +425,6 @@ const candidate = fc.record({
   load: fc.integer({ min: 0, max: 3 }),
   stability: fc.integer({ min: 0, max: 3 }),
   ready: fc.boolean(),
-  apps: fc.boolean(),
 });
 const someCandidates = fc.array(candidate, { minLength: 1, maxLength: 7 }).map((list): Candidate[] => list.map((one, i) => ({ ...one, peer: `p${i}` as PeerId })));
 
@@ -514,14 +444,11 @@ t.test('who gets a role does not depend on the order in which candidates are kno
   );
 });
 
-/** For the gateway, one with a server for music apps comes before all others. */
 t.test('a role goes to one that may hold it, to a ready one if there is one, and of those to one of least load', async (t) => {
   t.doesNotThrow(() =>
     fc.assert(
       fc.property(someCandidates, fc.constantFrom(...ROLES), (all, role) => {
-        const mayHold = all.filter(({ roles }) => roles.includes(role));
-        const withApps = mayHold.filter(({ apps }) => apps);
-        const able = role === 'gateway' && withApps.length > 0 ? withApps : mayHold;
+        const able = all.filter(({ roles }) => roles.includes(role));
         const chosen = all.find(({ peer }) => peer === chooseHolder(role, all));
         if (!chosen) return able.length === 0;
         const best = able.filter(({ ready }) => ready === able.some((one) => one.ready));
@@ -759,4 +686,3 @@ t.test('no bytes make the reader do anything but read or reject', async (t) => {
     ),
   );
 });
-

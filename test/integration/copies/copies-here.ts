@@ -173,14 +173,14 @@ async function machine(
       online: () => here,
       isOnline: (peer: PeerId) => peer === self || here.has(peer),
       isDistant: () => false,
-      supports: () => true,
+      isLinked: () => true,
       wake: () => undefined,
       distantLinks: { isFast: () => false, obstacleTo: () => undefined },
       ask: async (peer: PeerId, method: string) => {
         events.emit(method, peer);
         const room = await it.rooms.get(peer)?.();
-        if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');
-        return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, ...room });
+        if (!room) throw new PeerError('TIMED_OUT', 'no answer');
+        return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, space: { spareBytes: 0, favouriteBytes: 0, limitBytes: 0, diskFreeBytes: 0 }, ...room });
       },
     } as never,
     replica: {

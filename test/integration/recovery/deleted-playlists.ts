@@ -1,9 +1,7 @@
 // Deleted playlists can be restored from any computer, whichever client deleted them.
 import t from 'tap';
-import type { PlaylistId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { systemClock } from '../../../lib/time.ts';
-import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
@@ -66,32 +64,6 @@ t.test(
     t.same(...(await eventually(() => contentsOn(hall), contents)));
   },
 );
-
-t.test('a deletion without a record, as released versions write it, is restored once by two computers', async (t) => {
-  const folders = await home(t);
-  await writeAlbum(folders.music, STANDARD);
-  let attic = await computer(t, 'attic', folders);
-  let hall = await computer(t, 'hall');
-  const songs = (await attic.api.album('Updraft', 4)).map(({ id }) => id).slice(0, 2);
-  const id: PlaylistId = (await attic.api.act('playlists', { name: 'Old', comment: 'Kept', songs })).id;
-  await eventually(() => contentsOn(hall), ['Old (Kept): String Gust']);
-  await (
-    await attic.peer.core.session()
-  ).replica.write([
-    { key: PLAYLIST_KEY.of({ playlist: id }), value: null },
-    { key: GONE_PLAYLIST_KEY.of({ playlist: id }), value: GONE },
-  ]);
-  for (const each of [attic, hall]) t.same(...(await eventually(() => deletedOn(each), ['Old, 2, null'])));
-
-  await hall.peer.stop();
-  await attic.api.post(`playlists/${id}/restore`, {});
-  await attic.peer.stop();
-  hall = await computer(t, 'hall', hall);
-  await hall.api.post(`playlists/${id}/restore`, {});
-  attic = await computer(t, 'attic', attic);
-  await eventually(async () => (await attic.peer.core.status()).members.map(({ inSync }) => inSync), [true]);
-  for (const each of [attic, hall]) t.same(await contentsOn(each), ['Old (Kept): String Gust']);
-});
 
 t.test('a private playlist stays private in the trash and after it is restored', async (t) => {
   const { as, secret } = await houseWithEveryRole(t);

@@ -1,11 +1,11 @@
-// Large deltas in parts: interruptions at every stage, senders that change, released versions, and long vectors.
+// Large deltas in parts: interruptions at every stage, senders that change, and long vectors.
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { type EpochId, idToBytes, type PeerId, randomEpochId, randomId } from '../../../lib/ids.ts';
-import { EPOCHS_PER_FRAME_MAX, PART_POSITIONS_MAX } from '../../../lib/limits.ts';
+import { EPOCHS_PER_FRAME_MAX, PART_POSITIONS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { BUCKET_HASHES_BYTES } from '../../../lib/protocol/vector-buckets.ts';
 import { EMPTY_VECTOR } from '../../../lib/protocol/vector.ts';
@@ -60,8 +60,8 @@ function partsOf(from: Side, frames = Infinity): AskForPart {
 const fetch = ({ replica: { transfers } }: Side, origin: PeerId, ask: AskForPart, positions = 4): Promise<number> =>
   transfers.exclusively(origin, () => transfers.fetch(origin, ask, positions));
 
-/** A connection with the real limit on frames, which counts its traffic. A released version lacks `sync.part`. */
-function linkTo(side: Side, { released = false } = {}): SyncLink & { bytes: number; methods: string[] } {
+/** A connection with the real limit on frames, which counts its traffic. */
+function linkTo(side: Side): SyncLink & { bytes: number; methods: string[] } {
   const handlers = syncHandlers(side.replica, { behind: () => undefined, asked: () => undefined });
   const count = (frame: Uint8Array): Uint8Array => {
     if (frame.byteLength > BODY_BYTES_MAX) throw new Error('a frame is too large');
@@ -76,7 +76,6 @@ function linkTo(side: Side, { released = false } = {}): SyncLink & { bytes: numb
     async *requestStream(method: string, params: unknown) {
       link.methods.push(method);
       count(encode([method, params]));
-      if (released && method === 'sync.part') throw new PeerError('UNSUPPORTED', 'unknown method');
       const reply = await handlers.get(method)?.(params, {} as RequestContext);
       if (reply?.kind !== 'stream') throw new Error('not a stream');
       for await (const frame of reply.frames) yield count(frame);
@@ -242,10 +241,9 @@ t.test('parts are discarded once the operations that they build on are gone', as
   t.same(stateOf(ben), stateOf(ann));
 });
 
-t.test('a pull uses parts only for a large delta, and falls back to one stream with a released version', async (t) => {
+t.test('a pull uses parts only for a delta with many operations or large values', async (t) => {
   const ann = await open(t);
   const ben = await open(t);
-  const cat = await open(t);
   await ann.replica.write(changes(IN_MEMORY_OPERATIONS));
   const small = linkTo(ann);
   await pullFrom(ben.replica, small, ann.self);
@@ -255,12 +253,10 @@ t.test('a pull uses parts only for a large delta, and falls back to one stream w
   await pullFrom(ben.replica, large, ann.self);
   t.same([large.methods, stateOf(ben)], [['sync.delta', 'sync.part', 'sync.part'], stateOf(ann)]);
 
-  await t.rejects(fetch(cat, ann.self, partsOf(ann, 4), 3_000));
-  await t.rejects(fetch(cat, ann.self, partsOf(ann, 14), 600));
-  t.equal((await filesOf(cat)).length, 1);
-  const old = linkTo(ann, { released: true });
-  t.match(await pullFrom(cat.replica, old, ann.self), { whole: true });
-  t.same([old.methods, stateOf(cat), await filesOf(cat)], [['sync.part', 'sync.delta'], stateOf(ann), []]);
+  await ann.replica.write(changes(500).map(({ key }) => ({ key, value: new Uint8Array(VALUE_BYTES_MAX) })));
+  const heavy = linkTo(ann);
+  await pullFrom(ben.replica, heavy, ann.self);
+  t.same([heavy.methods.slice(0, 2), stateOf(ben)], [['sync.delta', 'sync.part'], stateOf(ann)]);
 });
 
 t.test('an origin with more epochs than fit a frame syncs, and later changes cost little', async (t) => {
@@ -279,26 +275,6 @@ t.test('an origin with more epochs than fit a frame syncs, and later changes cos
   t.same(await pullFrom(ben.replica, link, null), { operations: 2, whole: true });
   t.same(stateOf(ben), stateOf(ann));
   t.ok(link.bytes < 30_000, `${link.bytes} bytes`);
-});
-
-t.test('a released version syncs origins up to its limit, and is reported as outdated beyond it', async (t) => {
-  const ann = await open(t);
-  const old = await open(t);
-  const origin = randomId<PeerId>();
-  await addEpochs(old, origin, EPOCHS_PER_FRAME_MAX);
-  t.match(await pullFrom(ann.replica, linkTo(old, { released: true }), null), { whole: true });
-  t.same(stateOf(ann), stateOf(old));
-  await addEpochs(ann, origin, 1);
-  await old.replica.write(changes(2));
-  t.match(await pullFrom(ann.replica, linkTo(old, { released: true }), null), {
-    operations: 2,
-    whole: false,
-    failure: { code: 'TOO_LARGE', message: /update spotify-peer there/ },
-  });
-  const link = linkTo(ann);
-  const params = [[...ann.replica.networks].map(idToBytes), idToBytes(origin), []];
-  for await (const frame of link.requestStream('sync.delta', params))
-    t.same(frame, encode(null), 'no operations follow');
 });
 
 t.test('malformed requests and parts are refused, and change nothing', async (t) => {

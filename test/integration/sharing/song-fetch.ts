@@ -4,7 +4,7 @@ import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
-import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
+import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import {
   CACHE_WRITES_MAX,
   CHUNK_BYTES,
@@ -1029,12 +1029,11 @@ t.test('as given to others count chunks and edges that went out, and nothing els
   const handlers = chunkHandlers({ local: holder.local, cache: holder.cache, onSent: (bytes) => sent.push(bytes) });
   const ask = served(handlers);
   await ask('manifest', manifestParams(song.payload, 0));
-  await ask('have', [idToBytes(song.payload)]);
   await ask('chunk', chunkParams(song.payload, 0, 'soon'));
   await ask('edge', edgeParams(file.file, 'prefix', 0));
   t.strictSame(sent, [CHUNK_BYTES, 700]);
   const asker = { peer: peerId(5), signal: new AbortController().signal };
-  const answer = await handlers.get('chunk')?.([Buffer.from(song.payload, 'hex'), 1, 0], asker);
+  const answer = await handlers.get('chunk')?.([Buffer.from(song.payload, 'hex'), 1, 0, 1], asker);
   t.equal(sent.length, 2, 'not before it is sent');
   answer?.sent?.(new PeerError('CANCELLED', 'nobody waits for it any more'));
   t.equal(sent.length, 2, 'nor when it was cancelled');

@@ -6,7 +6,7 @@ import { groupAddress } from '../../../discovery/group.ts';
 import type { Interface } from '../../../discovery/interfaces.ts';
 import { Unicast } from '../../../discovery/unicast.ts';
 import { CHALLENGE_PADDING_BYTES, type Challenge, NONCE_BYTES } from '../../../lib/protocol/boot-messages.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { encode } from '../../../lib/codec.ts';
 import { generateIdentity, type Identity } from '../../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import { Keyring } from '../../../lib/crypto/keyring.ts';
@@ -49,7 +49,7 @@ async function startPeer(t: Test): Promise<Peer> {
 }
 
 /** One socket for everything, so that whatever is answered to any of its datagrams comes back here, in order. */
-class Stranger extends EventEmitter<{ heard: [Message]; unknown: [Uint8Array] }> {
+class Stranger extends EventEmitter<{ heard: [Message] }> {
   readonly identity = generateIdentity();
   readonly bootId = randomId<BootId>();
   readonly keys = ring();
@@ -68,7 +68,7 @@ class Stranger extends EventEmitter<{ heard: [Message]; unknown: [Uint8Array] }>
       const opened = this.#opener.open(bytes);
       if (opened.kind !== 'opened') return;
       const message = decodeMessage(opened.payload);
-      if (!message) return void this.emit('unknown', opened.payload);
+      if (!message) return;
       this.kinds.push(message.kind);
       this.emit('heard', message);
     });
@@ -191,27 +191,6 @@ for (const way of ['unicast', 'multicast'] as const) {
     t.same(peer.received, []);
   });
 }
-
-t.test('a member that asks for music by datagram, as commit 07184c4 does, is refused at once; nobody else is answered', async (t) => {
-  const peer = await startPeer(t);
-  const stranger = await Stranger.meet(t, peer);
-  const ask = (id: number): Buffer => encode([8, id, 0, 'chunk', [Buffer.alloc(16), 3, 0], Buffer.of(0xff)]);
-  const answers: unknown[] = [];
-  stranger.on('unknown', (payload) => answers.push(decode(payload, { bytesMax: 100, code: 'BAD_MESSAGE' })));
-  const asked = stranger.hears('challenge');
-  stranger.unicast(ask(1));
-  stranger.unicast(stranger.beat());
-  const question = await asked;
-  const met = once(peer.datagrams, 'met');
-  stranger.prove(question);
-  await met;
-  const answered = once(stranger, 'unknown');
-  stranger.unicast(encode([8, 'no number']));
-  stranger.unicast(ask(2));
-  await answered;
-  t.match(answers, [[10, 2, 'UNSUPPORTED', String]]);
-  t.equal(answers.length, 1);
-});
 
 t.test('what is not sealed with the key of the network is dropped, counted and not answered', async (t) => {
   const peer = await startPeer(t);

@@ -16,7 +16,7 @@ export const HOMECOMING_FAULTS: readonly Mutation[] = [
     patches: [{ file, find: "place: 'next'", replace: "place: 'end'" }],
     trace: {
       file: 'playback/homecoming',
-      claim: 'a snapshot keeps the order that the listener saw, also without the ids that 0.4 refuses',
+      claim: 'a snapshot keeps the order that the listener saw',
     },
   },
 ];

@@ -6,7 +6,7 @@ const trace = { file: 'recovery/empty-trash', claim: 'search terms empty only th
 export const TRASH_FAULTS: readonly Mutation[] = [
   {
     name: 'partial-emptying-writes-time',
-    why: 'Emptying part of the trash makes release 0.3 empty all of it.',
+    why: 'Emptying part of the trash is recorded as emptying all of it.',
     patches: [{ file: 'peer/copies/trash/trash.js', find: 'changesFor(records)', replace: 'changesForAll(records)' }],
     trace,
   },

@@ -8,7 +8,7 @@ import { ROLES } from '../../../lib/protocol/roles.ts';
 import { Coordination, type CoordinationEffect, type CoordinationInput } from '../../../peer/coordination/coordination.ts';
 
 const [SELF, OTHER] = ['b', 'a'].map((letter) => letter.repeat(32)) as [PeerId, PeerId];
-const OFFER: Offer = { roles: [...ROLES], load: 0, stability: 0, apps: true };
+const OFFER: Offer = { roles: [...ROLES], load: 0, stability: 0 };
 const STEP_MS = 100;
 
 type Untimed<T> = T extends { readonly now: number } ? Omit<T, 'now'> : never;

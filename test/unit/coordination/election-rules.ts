@@ -18,7 +18,7 @@ class Told {
   /** It has started, and listens. */
   constructor(self: string) {
     this.peer = new Coordination({ self: idOf(self), bootId: idOf('0') as string as BootId, random: seededRandom(1), stored: { term: 0, coordinator: null } });
-    this.peer.step({ kind: 'able', offer: { roles: [], load: 0, stability: 0, apps: true }, ready: true, now: 0 });
+    this.peer.step({ kind: 'able', offer: { roles: [], load: 0, stability: 0 }, ready: true, now: 0 });
     this.peer.step({ kind: 'started', now: 0 });
   }
 
@@ -53,7 +53,7 @@ t.test('of many, the first three alone ask a coordinator that somebody doubts', 
     told.alive(...letters.filter((letter) => letter !== self));
     told.pulse('d', 'd', 1, 10, { rank: 2 });
     for (const letter of letters.filter((letter) => letter !== self && letter !== 'd')) told.pulse(letter, 'd', 1, 20, { rank: 1 });
-    told.peer.step({ kind: 'able', offer: { roles: [], load: 0, stability: 0, apps: true }, ready: true, now: 25 });
+    told.peer.step({ kind: 'able', offer: { roles: [], load: 0, stability: 0 }, ready: true, now: 25 });
     t.same(doubts(told.pulse('1', null, 0, 30)), asks ? [idOf('d')] : [], self);
   }
 });
@@ -97,7 +97,7 @@ t.test('what is claimed under an insane term counts for nothing, nor does what i
 t.test('a grant that is said again has its holder say its claim to the coordinator, which has not heard it', async (t) => {
   const told = new Told('a');
   told.alive('c');
-  told.peer.step({ kind: 'able', offer: { roles: ['music'], load: 0, stability: 0, apps: true }, ready: true, now: 0 });
+  told.peer.step({ kind: 'able', offer: { roles: ['music'], load: 0, stability: 0 }, ready: true, now: 0 });
   told.pulse('c', 'c', 1, 10);
   const { number } = told.peer.pulse(20);
   const grant = { kind: 'message', from: idOf('c'), message: { kind: 'grant', role: 'music', term: 1, number: 1, boot: idOf('0') as string as BootId, echo: number } } as const;

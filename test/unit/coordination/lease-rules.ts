@@ -37,7 +37,7 @@ t.test('a renewal that echoes what this process never sent extends nothing', asy
 
 t.test('a grant for the process before is not taken, though the pulse that it echoes has been sent here too', async (t) => {
   const peer = new Coordination({ self: HOLDER, bootId: BOOT, random: seededRandom(1), stored: { term: 0, coordinator: null } });
-  peer.step({ kind: 'able', offer: { roles: [...ROLES], load: 0, stability: 0, apps: true }, ready: true, now: 0 });
+  peer.step({ kind: 'able', offer: { roles: [...ROLES], load: 0, stability: 0 }, ready: true, now: 0 });
   peer.step({ kind: 'started', now: 0 });
   peer.step({ kind: 'alive', peer: COORDINATOR, now: 0 });
   const { number } = peer.pulse(10);
@@ -49,7 +49,7 @@ t.test('a grant for the process before is not taken, though the pulse that it ec
 });
 
 function granting() {
-  const offers = new Map([[HOLDER, 0], [OTHER, 9]].map(([peer, load]): [PeerId, Offerer] => [peer as PeerId, { roles: ['music'], load: load as number, stability: 0, apps: true, ready: true }]));
+  const offers = new Map([[HOLDER, 0], [OTHER, 9]].map(([peer, load]): [PeerId, Offerer] => [peer as PeerId, { roles: ['music'], load: load as number, stability: 0, ready: true }]));
   const pulses = new Map<PeerId, HeardPulse>();
   const grants = new Grants({ self: COORDINATOR, term: 1, claims: new Claims(), offers, pulses, now: 0 });
   const hear = (peer: PeerId, now: number, pulse: Partial<Pulse> = {}): GrantEffect[] => {
@@ -77,7 +77,7 @@ t.test('a coordinator that has just come adopts a holder of whom it knows no mor
   t.same(effects.map((effect) => (effect.kind === 'send' ? `${effect.message.kind} to ${effect.to}` : effect.kind)), [`grant to ${STRANGER}`]);
   t.same(granted(hear(HOLDER, 100)), [], 'nobody else gets it');
   const unable = granting();
-  unable.offers.set(STRANGER, { roles: ['users'], load: 0, stability: 0, apps: true, ready: true });
+  unable.offers.set(STRANGER, { roles: ['users'], load: 0, stability: 0, ready: true });
   t.match(unable.hear(STRANGER, 0, { claims }), [{ kind: 'send', to: STRANGER, message: { kind: 'revoke', role: 'music' } }]);
 });
 
@@ -117,7 +117,7 @@ for (const [how, lets] of [['says so by a release', 'lets go too'], ['pulses wit
       [OTHER, { bootId: BOOT, pulse: held(smaller), heardAt: 950 }],
       [COORDINATOR, { bootId: BOOT, pulse: { ...NO_PULSE, number: 1, coordinator: COORDINATOR, term: 4 }, heardAt: 1_000 }],
     ]);
-    const offers = new Map([COORDINATOR, HOLDER, OTHER].map((peer): [PeerId, Offerer] => [peer, { roles: ['music'], load: peer === COORDINATOR ? 0 : 5, stability: 0, apps: true, ready: true }]));
+    const offers = new Map([COORDINATOR, HOLDER, OTHER].map((peer): [PeerId, Offerer] => [peer, { roles: ['music'], load: peer === COORDINATOR ? 0 : 5, stability: 0, ready: true }]));
     const grants = new Grants({ self: COORDINATOR, term: 4, claims, offers, pulses, now: 1_000 });
     const granted = (effects: readonly GrantEffect[]): string[] => effects.flatMap((effect) => (effect.kind === 'granted' && effect.role === 'music' ? [effect.to] : []));
     t.same(granted(grants.start(1_000)), []);

@@ -15,7 +15,7 @@ const bootOf = (letter: string): BootId => letter.repeat(32) as BootId;
 /** A coordinator without roles of its own, and two that may be gateway. */
 function world() {
   const claims = new Claims();
-  const offers = new Map<PeerId, Offerer>([[SELF, { roles: [], load: 0, stability: 0, apps: true, ready: false }]]);
+  const offers = new Map<PeerId, Offerer>([[SELF, { roles: [], load: 0, stability: 0, ready: false }]]);
   const pulses = new Map<PeerId, HeardPulse>();
   const grants = new Grants({ self: SELF, term: 1, claims, offers, pulses, now: 0 });
   let number = 0;
@@ -23,7 +23,7 @@ function world() {
     number += 1;
     const pulse: Pulse = { number, coordinator: SELF, term: 1, ageMs: 0, rank: 0, lone: false, asks: false, claims: held ? [held] : [], renewals: [] };
     pulses.set(peer, { bootId, pulse, heardAt: now });
-    offers.set(peer, { roles: ['gateway'], load: 0, stability: 0, apps: true, ready: false });
+    offers.set(peer, { roles: ['gateway'], load: 0, stability: 0, ready: false });
     claims.hear(peer, pulse, now);
     return grants.heard(peer, now);
   };
@@ -66,7 +66,7 @@ t.test('whose lease ran out when its coordinator fell silent has its role again,
   claims.hear(TWO, pulseOf(1, 2), 60_000);
   claims.hear(TWO, pulseOf(2), 70_000);
   const pulses = new Map([ONE, TWO].map((peer): [PeerId, HeardPulse] => [peer, { bootId: bootOf('1'), pulse: pulseOf(2), heardAt: 70_000 }]));
-  const offers = new Map([ONE, TWO].map((peer): [PeerId, Offerer] => [peer, { roles: ['gateway'], load: peer === TWO ? 1 : 0, stability: 0, apps: true, ready: true }]));
+  const offers = new Map([ONE, TWO].map((peer): [PeerId, Offerer] => [peer, { roles: ['gateway'], load: peer === TWO ? 1 : 0, stability: 0, ready: true }]));
   const grants = new Grants({ self: ONE, term: 2, claims, offers, pulses, now: 70_100 });
   t.match(grants.start(70_100).filter(({ kind }) => kind === 'granted'), [{ role: 'gateway', from: TWO, to: TWO, why: 'expired' }]);
 });

@@ -27,7 +27,6 @@ interface Machine {
   /** So many times it does not answer, or has not heard of the songs yet. */
   fails: number;
   forgets: number;
-  speaksOf: boolean;
   /** It never says what room it has. */
   deaf: boolean;
 }
@@ -59,9 +58,9 @@ interface World {
 }
 
 /** As a machine says it that nobody leaves. */
-const roomOf = (some: Partial<Room> = {}): Room => ({ roomBytes: 100 * MB, uptimeMs: 60_000, payloads: [], busy: false, slots: COPIES_QUEUED_MAX, scanning: false, log: undefined, missing: false, ...some });
+const roomOf = (some: Partial<Room> = {}): Room => ({ roomBytes: 100 * MB, uptimeMs: 60_000, payloads: [], busy: false, slots: COPIES_QUEUED_MAX, scanning: false, log: undefined, missing: false, space: { spareBytes: 0, favouriteBytes: some.roomBytes ?? 100 * MB, limitBytes: 0, diskFreeBytes: 0 }, ...some });
 
-const machine = (roomBytes: number = 100 * MB): Machine => ({ room: roomOf({ roomBytes }), asked: [], refuses: false, fails: 0, forgets: 0, speaksOf: true, deaf: false });
+const machine = (roomBytes: number = 100 * MB): Machine => ({ room: roomOf({ roomBytes }), asked: [], refuses: false, fails: 0, forgets: 0, deaf: false });
 
 function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
   const machines = new Map([SELF, ...others].map((peer) => [peer, machine()]));
@@ -100,8 +99,6 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
       library: async () => library as never,
     },
     isOnOtherSubnet: (peer) => it.otherSubnet.has(peer),
-    countsSparesTwice: () => false,
-    isOlder: () => false,
     machines: {
       awaitsFolders: () => false,
       isExpected: (peer) => !it.leaving.has(peer) && (machines.has(peer) || it.away.has(peer)),
@@ -116,7 +113,6 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     copy: async (request) => take(SELF, request),
     ask: async (peer, method, params) => {
       const asked = machines.get(peer) as Machine;
-      if (!asked.speaksOf) throw new PeerError('UNSUPPORTED', `there is no method ${method}`);
       if (asked.deaf) throw new PeerError('TIMED_OUT', 'nothing was heard');
       if (method === ROOM_METHOD) return encodeRoom(asked.room);
       t.equal(method, COPY_METHOD);
@@ -230,10 +226,10 @@ t.test('a machine that is gone for a moment still counts, and one that leaves do
   t.same(it.given(BEN), [], 'and nothing to whoever leaves');
 });
 
-t.test('a machine without room, of an older version, or that refused is passed over for another', async (t) => {
+t.test('a machine without room, or that is silent or refused, is passed over for another', async (t) => {
   const it = world(t);
   (it.machines.get(SELF) as Machine).room = roomOf({ roomBytes: 10 });
-  (it.machines.get(BEN) as Machine).speaksOf = false;
+  (it.machines.get(BEN) as Machine).deaf = true;
   (it.machines.get(CAT) as Machine).refuses = true;
   const song = it.song(ANN);
   await look(it);
@@ -328,13 +324,8 @@ t.test('what machines say to each other about copies is what the other reads, an
   t.equal(told.length, 1_024);
   const log = new Uint8Array(16).fill(7);
   for (const room of [roomOf(), roomOf({ busy: true, slots: 3, scanning: true, log, missing: true }), roomOf({ missing: undefined })]) t.same(decodeRoom(encodeRoom(room)), room);
-  const waiting = payloads.slice(0, 3);
-  t.same(
-    decodeRoom([1, 1, waiting.map(idToBytes)]),
-    { roomBytes: 1, uptimeMs: 1, payloads: waiting, busy: false, slots: COPIES_QUEUED_MAX - 3, scanning: undefined, log: undefined, missing: undefined },
-    'what versions of before do not say is as they mean it',
-  );
-  for (const wrong of [[1, 1, [], false, -1], [1, 1, [], false, 1, true, new Uint8Array(15)]]) t.throws(() => decodeRoom(wrong), { code: 'BAD_FRAME' });
+  const room = encodeRoom(roomOf()) as unknown[];
+  for (const wrong of [room.slice(0, 3), room.with(4, -1), room.with(6, new Uint8Array(15))]) t.throws(() => decodeRoom(wrong), { code: 'BAD_FRAME' });
 });
 
 t.test('copies stay within a LAN, and a copy on a laptop that is away is replaced', async (t) => {

@@ -10,12 +10,12 @@ import { anyHouse, PEERS } from '../../fixtures/parts/disk-layouts.ts';
 
 const peers = (letters: string) => letters.split('') as PeerId[];
 
-function held({ owners = '', copiers = 'b', absent = '', distant = '', older = '', unreadable = '', suspect = '' }) {
+function held({ owners = '', copiers = 'b', absent = '', distant = '', unlinked = '', unreadable = '', suspect = '' }) {
   const holders = { owners: peers(owners), copiers: peers(copiers) };
   return copyAmong(unreadable ? { ...holders, unreadable: peers(unreadable) } : holders, {
     ...houseOf('b' as PeerId, (peer) => !absent.includes(peer)),
     isDistant: (peer) => distant.includes(peer),
-    keepsLastCopies: (peer) => !older.includes(peer),
+    isLinked: (peer) => !unlinked.includes(peer),
     isSuspect: (peer) => suspect.includes(peer),
   });
 }
@@ -44,7 +44,11 @@ t.test('a copy relies only on the holders that rank ahead of it', async (t) => {
     ['an unrelated computer has found damage', { owners: 'a', suspect: 'c' }, 'ordinary'],
     ['this computer is leaving', { owners: 'ac', absent: 'b' }, 'last'],
     ['the other copy is in another home', { copiers: 'ab', distant: 'a' }, 'last'],
-    ['the other copier may rely on an unreadable file', { copiers: 'ab', unreadable: 'c', older: 'a' }, 'last'],
+    [
+      'the other copier has only been heard, and a file is unreadable',
+      { copiers: 'ab', unreadable: 'c', unlinked: 'a' },
+      'last',
+    ],
   ] as const)
     t.equal(verdictOn(held(house)).worth, worth, title);
 });
@@ -117,7 +121,7 @@ t.test("no sequence of evictions takes a song's last copy, except as the trash a
         self,
         present: { layoutOf, includes: (peer: PeerId) => present.includes(peer) },
         isDistant: (peer: PeerId) => distant.includes(peer),
-        keepsLastCopies: () => true,
+        isLinked: () => true,
         isSuspect: () => false,
       };
       const isLast = holdersAhead(known, house, { isDeleted: true }) === 0;

@@ -29,8 +29,7 @@ function askDesk(answer: () => Promise<unknown>, received: Vector = new Map()): 
   return rollCall.ask([HALL, DESK]);
 }
 
-t.test('an older release counts with its disks, but a computer that does not answer is silent', async (t) => {
-  t.strictSame(await askDesk(() => Promise.reject(new PeerError('UNSUPPORTED', 'no such method'))), NO_DOUBTS);
+t.test('a computer that does not answer is silent', async (t) => {
   t.strictSame(await askDesk(() => Promise.reject(new PeerError('TIMED_OUT', 'no answer'))), DESK_IS_SILENT);
 });
 
@@ -91,14 +90,3 @@ t.test(
     t.equal(await isEvicted({ owners: [DESK], copiers: [HALL] }, DESK_IS_UNSURE), true);
   },
 );
-
-t.test('a spare is only given up once the other holder has answered', async (t) => {
-  for (const [roll, expected] of [
-    [NO_DOUBTS, [PAYLOAD]],
-    [DESK_IS_SILENT, []],
-  ] as const) {
-    const { eviction, deleted } = hallWith({ owners: [DESK], copiers: [HALL] }, roll);
-    await eviction.giveUp(PAYLOAD);
-    t.strictSame(deleted, expected);
-  }
-});

@@ -532,7 +532,7 @@ function idleBytes({ count, quick, part }: { readonly count: number; readonly qu
     if (effect.kind === 'pulse') return [{ kind: 'pulse', pulse }];
     if (effect.kind !== 'beat') return [];
     const heard = effect.hears.map((peer) => heardName(idOf(Number(peer)) as PeerId));
-    const offer = { roles: [...ROLES], load: 3, stability: 12, apps: true };
+    const offer = { roles: [...ROLES], load: 3, stability: 12 };
     const head = { epoch: 'ab'.repeat(8) as EpochId, seq: 5_000 };
     return [{ kind: 'beat', port: 17_784, periodMs: effect.everyMs, lamport: 100_000, root: new Uint8Array(8).fill(0xab), head, heard, network: idOf(2) as NetworkId, asks: false, user: true, pulse, offer }];
   });

@@ -81,7 +81,7 @@ t.test('a heartbeat says whether its sender can rest, and for how long it stays 
     asks: false,
     user: false,
     pulse: { ...NO_PULSE, resting: true },
-    offer: { roles: [], load: 0, stability: 0, apps: true },
+    offer: { roles: [], load: 0, stability: 0 },
   };
   const received = (activeForMs?: number) => decodeMessage(encodeMessage({ ...beat, activeForMs })) as Beat;
   t.same(

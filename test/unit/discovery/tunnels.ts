@@ -51,5 +51,4 @@ t.test('both ends decide whether a connection leaves the LAN', async (t) => {
   ] as const;
   for (const [one, other, expected, what] of cases)
     t.same([leavesLan(one, other), leavesLan(other, one)], [expected, expected], what);
-  t.equal(leavesLan('tunnel', undefined), false, 'a released version keeps its fast heartbeats');
 });

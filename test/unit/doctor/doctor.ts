@@ -38,11 +38,8 @@ interface Arriving {
 }
 
 /** A machine that hears us and is heard, but for what a test takes away. */
-function machine(
-  arriving: Arriving = {},
-  facts: Partial<Pick<ProbedMachine, 'isOlder' | 'version'>> = {},
-): ProbedMachine {
-  const seen = Object.assign(new ProbedMachine(randomId<PeerId>()), { name: 'kitchen', isNamed: true }, facts);
+function machine(arriving: Arriving = {}, facts: Partial<Pick<ProbedMachine, 'version'>> = {}): ProbedMachine {
+  const seen = Object.assign(new ProbedMachine(randomId<PeerId>()), { name: 'kitchen' }, facts);
   const { calls = CALLS, multicasts = 10, newGroup = 10, questions = 10, large = 10, fragmented = 10 } = arriving;
   seen.answersAt = { host: '192.168.1.20', port: 17_784 };
   seen.callsHeard = 'calls' in arriving ? arriving.calls : calls;
@@ -98,11 +95,6 @@ const refused: Partial<Evidence> = {
 const cases: readonly (readonly [what: string, id: FindingId | undefined, evidence: Partial<Evidence>])[] = [
   ['a healthy network', undefined, {}],
   ['a Wi-Fi that loses a third of all multicasts', undefined, { machines: [machine({ calls: 8, multicasts: 6 })] }],
-  [
-    'an earlier version, which counts nothing',
-    undefined,
-    { machines: [machine({ calls: undefined }, { isOlder: true })] },
-  ],
   ['a container network beside the Wi-Fi', undefined, { interfaces: [wifi, docker] }],
   ['two interfaces, of which one hears', undefined, { interfaces: [cable, wifi] }],
   ['one machine that is off beside one that is well', undefined, { machines: [machine(), silent('192.168.1.9')] }],

@@ -17,7 +17,6 @@ const link = (name: string, facts: Partial<Link> = {}): Link => ({
   distant: false,
   lastHeardMs: 0,
   tunnel: '100.64.0.2',
-  isOlder: false,
   ...facts,
 });
 const LAPTOP = link('laptop', { distant: true });
@@ -61,7 +60,6 @@ t.test('a computer that is refused as outdated is no network fault', async (t) =
 t.test('each cause is told apart', async (t) => {
   t.same(await abroad(KITCHEN).causes(), ['kitchen: tunnel-blocked']);
   t.same(await abroad({ ...KITCHEN, tunnel: '' }).causes(), ['kitchen: no-tunnel-there']);
-  t.same(await abroad({ ...KITCHEN, tunnel: '', isOlder: true }).causes(), ['kitchen: older-version']);
   t.same(await abroad(KITCHEN, { hasTunnel: () => false }).causes(), ['kitchen: no-tunnel-here']);
   t.same(await abroad(KITCHEN, { isOpen: true }).causes(), ['kitchen: open-network']);
   t.same(await abroad(KITCHEN, { links: () => [{ ...ATTIC, distant: false }] }).causes(), ['kitchen: local']);

@@ -64,7 +64,7 @@ const sending =
   (bytes: Uint8Array): Answer =>
   async (_, params) =>
     bytes.subarray((params as number[])[4]).subarray(0, PIECE_BYTES_MAX);
-const olderRelease: Answer = () => Promise.reject(new PeerError('UNSUPPORTED', 'unknown method'));
+const refusing: Answer = () => Promise.reject(new PeerError('NOT_FOUND', 'no such cover'));
 
 t.test('the original of a local cover is read only if the decoder makes nothing of its file', async (t) => {
   const layout = { suffix: 'mp3', prefixBytes: 0, payloadBytes: 1, suffixBytes: 0 };
@@ -118,14 +118,14 @@ t.test('a thumbnail of several pieces comes from the first holder that can make 
   const holder = computer(t, { decoder: { shrink: async () => large, shrinkLocal: notRead } });
   let requests = 0;
   const current: Answer = async (_, params) => ((requests += 1), (await holder.thumbnails.handle(params, asker)).bytes);
-  const { thumbnails, counts } = computer(t, { holders: [olderRelease, current, current] });
+  const { thumbnails, counts } = computer(t, { holders: [refusing, current, current] });
   for (const time of ['first', 'second']) t.ok(large.equals((await thumbnails.get(COVER, 800)) as Uint8Array), time);
   t.same([requests, holder.counts.originals, counts.originals], [3, 1, 0]);
 });
 
 t.test('the original is fetched when the holder is an older release, is off or answers badly', async (t) => {
   const answers: Record<string, Answer> = {
-    'older release': olderRelease,
+    refusal: refusing,
     off: () => Promise.reject(new PeerError('CONNECTION_LOST', 'gone')),
     empty: sending(new Uint8Array()),
     'not a picture': sending(Buffer.from('<svg></svg>')),

@@ -37,7 +37,7 @@ async function claimDelayMs(online: readonly PeerId[]): Promise<number> {
     devices: { get: () => ({}) },
     alarms: { rings: () => [], changeRing: (_: unknown, change: () => Ring) => (ring = change()) },
   };
-  const members = { online: () => online, supports: () => true, wake: () => undefined };
+  const members = { online: () => online, isLinked: () => true, wake: () => undefined };
   const core = {
     id: SELF,
     session: async () => ({ members, people }),

@@ -17,22 +17,19 @@ const queueOf = (ids: readonly number[], index: number): Queue => ({
 const apply = (contents: Contents, update: object): Contents =>
   editedContents(contents, update as QueueUpdate, { now: 0, first: undefined });
 
-function atHome(queue: Queue, { isOlder = false } = {}): Contents {
+function atHome(queue: Queue): Contents {
   const { updates, index } = snapshotOf(queue);
-  const sent = updates.map((one) => (isOlder && one.insert ? { insert: { ...one.insert, entries: undefined } } : one));
-  return [...sent, { index }].reduce<Contents>(apply, { entries: [], index: 0, source: NO_SOURCE });
+  return [...updates, { index }].reduce<Contents>(apply, { entries: [], index: 0, source: NO_SOURCE });
 }
 
-t.test('a snapshot keeps the order that the listener saw, also without the ids that 0.4 refuses', async (t) => {
+t.test('a snapshot keeps the order that the listener saw', async (t) => {
   const queue = queueOf([4, 1, 3, ADDED, 6, 2, 5], 2);
-  for (const isOlder of [false, true]) {
-    const { entries, index, source } = atHome(queue, { isOlder });
-    t.same(
-      entries.map(({ song, isAdded }) => [song, isAdded]),
-      queue.entries.map(({ song, isAdded }) => [song.id, isAdded]),
-    );
-    t.same([index, source.name, source.isShuffled], [2, 'Mix', true]);
-  }
+  const { entries, index, source } = atHome(queue);
+  t.same(
+    entries.map(({ song, isAdded }) => [song, isAdded]),
+    queue.entries.map(({ song, isAdded }) => [song.id, isAdded]),
+  );
+  t.same([index, source.name, source.isShuffled], [2, 'Mix', true]);
   const unshuffled = apply(atHome(queue), { shuffle: false }).entries.map(({ id }) => id);
   t.same(unshuffled, [1, 2, 3, ADDED, 4, 5, 6]);
 });

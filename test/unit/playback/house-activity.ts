@@ -18,7 +18,7 @@ const SONG = contentId<SongId>('song');
 const DEVICE = contentId<DeviceId>('device');
 const ATTIC = peer('attic');
 const KITCHEN = peer('kitchen');
-const OLD = peer('old');
+const SILENT = peer('old');
 
 t.test('a rate is what was sent in the last seconds, for songs and copies apart', async (t) => {
   const sent = new SentBytes();
@@ -73,7 +73,7 @@ t.test('what a machine tells arrives as it was meant, and nonsense is refused', 
   }
 });
 
-t.test('the others are asked once a second at most, and an old machine once a minute', async (t) => {
+t.test('the others are asked once a second at most, and one that fails is left out', async (t) => {
   let now = 0;
   const asked: PeerId[] = [];
   const session: HouseSession = {
@@ -81,11 +81,11 @@ t.test('the others are asked once a second at most, and an old machine once a mi
     roles: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
     members: {
-      online: () => [ATTIC, OLD],
+      online: () => [ATTIC, SILENT],
       isDistant: () => false,
       ask: async (machine) => {
         asked.push(machine);
-        if (machine === OLD) throw new PeerError('UNSUPPORTED', 'this peer has no activity');
+        if (machine === SILENT) throw new PeerError('TIMED_OUT', 'no answer');
         return encodeActivity(ACTIVITY);
       },
     },
@@ -101,13 +101,10 @@ t.test('the others are asked once a second at most, and an old machine once a mi
   t.same([seen.get(KITCHEN)?.listeners.length, seen.get(ATTIC)?.listeners.length], [1, 0], 'the later word counts');
   now = 500;
   await house.activities();
-  t.same(asked, [ATTIC, OLD]);
+  t.same(asked, [ATTIC, SILENT]);
   now = 2_000;
   await house.activities();
-  t.same(asked, [ATTIC, OLD, ATTIC]);
-  now = 62_000;
-  await house.activities();
-  t.same(asked.slice(3), [ATTIC, OLD]);
+  t.same(asked, [ATTIC, SILENT, ATTIC, SILENT]);
 });
 
 t.test('an open page asks a distant machine every ten seconds, while commands get a fresh answer', async (t) => {
@@ -146,28 +143,27 @@ t.test('the roles of a machine that goes off pass to the least busy ones that ma
     load,
     stability: 1,
     ready: true,
-    apps: true,
   });
   const offers = new Map([
     [ATTIC, offer(0)],
     [KITCHEN, offer(0, ['users'])],
-    [OLD, offer(1)],
+    [SILENT, offer(1)],
   ]);
   const holders = new Map<Role, PeerId>([
     ['gateway', ATTIC],
     ['users', ATTIC],
-    ['music', OLD],
+    ['music', SILENT],
   ]);
-  const after = rolesWithout(ATTIC, offers, { holders, coordinator: OLD });
+  const after = rolesWithout(ATTIC, offers, { holders, coordinator: SILENT });
   t.same(
     [...after],
     [
-      ['gateway', OLD],
+      ['gateway', SILENT],
       ['users', KITCHEN],
     ],
   );
   t.same(
-    [...rolesWithout(OLD, new Map([[OLD, offer(0)]]), { holders, coordinator: null })],
+    [...rolesWithout(SILENT, new Map([[SILENT, offer(0)]]), { holders, coordinator: null })],
     [['music', null]],
     'nobody is left',
   );

@@ -30,13 +30,10 @@ interface MachineOptions {
   readonly isAbroad?: boolean;
   /** Error of its wall clock. */
   readonly aheadMs?: number;
-  /** True if its version does not know the question. */
-  readonly isOld?: boolean;
 }
 
 class Machine {
   readonly id = randomId<PeerId>();
-  readonly isOld: boolean;
   readonly isAbroad: boolean;
   readonly house: HouseClock;
   readonly members = new EventEmitter();
@@ -47,11 +44,10 @@ class Machine {
   aheadMs: number;
   asked = 0;
 
-  constructor(world: World, { place = 'house', aheadMs = 0, isOld = false, isAbroad = false }: MachineOptions) {
+  constructor(world: World, { place = 'house', aheadMs = 0, isAbroad = false }: MachineOptions) {
     const rate = 1 + (world.random() * 2 - 1) * DRIFT;
     this.place = place;
     this.aheadMs = aheadMs;
-    this.isOld = isOld;
     this.isAbroad = isAbroad;
     this.house = new HouseClock({
       session: async () => ({
@@ -108,7 +104,6 @@ class World {
     const to = this.machines.find(({ id, place }) => id === peer && place === from.place);
     if (to === undefined) throw new PeerError('CONNECTION_LOST', 'it left');
     to.asked += 1;
-    if (to.isOld) throw new PeerError('UNSUPPORTED', 'an earlier version');
     const answer = await to.house
       .handlers()
       .get(method)
@@ -166,32 +161,27 @@ t.test('five machines keep within 1 ms of each other, on a network with 10 ms of
   t.ok(part(all, 0.95) < 1);
 });
 
-t.test(
-  'a house keeps its pace while machines come with wrong clocks, leave, and are of earlier versions',
-  async (t) => {
-    const world = new World(5);
-    const house = await houseOf(world);
-    const old = world.add({ isOld: true });
-    const [first, second] = house as [Machine, Machine];
-    const lead = first.house.now() - world.now;
-    for (const aheadMs of [60 * MINUTE, -60 * MINUTE]) {
-      const newcomer = world.add({ aheadMs });
-      await world.pass(5 * SECOND);
-      t.ok(world.spread([first, newcomer]) < 3, 'a newcomer has the time within seconds');
-      second.place = 'elsewhere';
-      for (let i = 0; i < 100; i += 1) {
-        const before = first.house.now();
-        await world.pass(SECOND);
-        const passed = first.house.now() - before;
-        if (Math.abs(passed - SECOND) > 2) t.fail(`${passed} ms in a second`);
-      }
-      second.place = 'house';
-      t.ok(world.spread([first, newcomer]) < 1);
+t.test('a house keeps its pace while machines come with wrong clocks and leave', async (t) => {
+  const world = new World(5);
+  const house = await houseOf(world);
+  const [first, second] = house as [Machine, Machine];
+  const lead = first.house.now() - world.now;
+  for (const aheadMs of [60 * MINUTE, -60 * MINUTE]) {
+    const newcomer = world.add({ aheadMs });
+    await world.pass(5 * SECOND);
+    t.ok(world.spread([first, newcomer]) < 3, 'a newcomer has the time within seconds');
+    second.place = 'elsewhere';
+    for (let i = 0; i < 100; i += 1) {
+      const before = first.house.now();
+      await world.pass(SECOND);
+      const passed = first.house.now() - before;
+      if (Math.abs(passed - SECOND) > 2) t.fail(`${passed} ms in a second`);
     }
-    t.ok(Math.abs(first.house.now() - world.now - lead) < 50, 'the whole house drifts no more than its machines');
-    t.ok(old.asked <= 5 * world.machines.length, `the old one was asked ${old.asked} times`);
-  },
-);
+    second.place = 'house';
+    t.ok(world.spread([first, newcomer]) < 1);
+  }
+  t.ok(Math.abs(first.house.now() - world.now - lead) < 50, 'the whole house drifts no more than its machines');
+});
 
 t.test('two houses that meet agree within seconds, and a machine that slept catches up', async (t) => {
   const world = new World(6);

@@ -1,6 +1,5 @@
 // Who listens in the house, and how much music is on its way.
 import t from 'tap';
-import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -73,16 +72,6 @@ t.test('however many pages look, other machines are asked once a second', async 
   const { house, clock, asked } = houseWith(() => ({ sends: [], listeners: [], devices: [] }));
   for (; clock.ms < 10_000; clock.ms += 100) await house.activities();
   t.ok(asked() <= 10, String(asked()));
-});
-
-t.test('a machine that does not know the question is asked again after a minute', async (t) => {
-  const { house, clock, asked } = houseWith(() => {
-    throw new PeerError('UNSUPPORTED', 'an earlier version');
-  });
-  for (; clock.ms < 60_000; clock.ms += 1_000) t.same([...(await house.activities()).keys()], [KITCHEN]);
-  t.equal(asked(), 1);
-  await house.activities();
-  t.equal(asked(), 2);
 });
 
 t.test('a player that vanished listens until its song would be over', async (t) => {

@@ -6,7 +6,7 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { mergeSessions } from '../../../peer/user-data/queues/merge-sessions.ts';
-import { SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
+import { checksumOf, SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/parts/annas-queue.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { PHONE } from '../../fixtures/parts/house-in-memory.ts';
@@ -190,31 +190,31 @@ t.test('years of replacing and editing queues add nothing to the storage or the 
   t.same([...new Set(logged.map(({ key }) => key))], [queueKey({ profile: anna.profile, device: PHONE })]);
 });
 
-t.test('beside an older computer', async (t) => {
+t.test('a queue that a release before 0.3 wrote last', async (t) => {
   const all = numbered(2_000);
   const key = queueKey({ profile: anna.profile, device: PHONE });
   const mixed = async () => {
-    const house = annasQueue(t, { hasOlderPeers: async () => true });
+    const house = annasQueue(t);
     await house.update({ songs: all, index: 1_000, playing: true });
     const window = (): SessionRecord => mergeSessions(house.store.winners(key))!;
-    /** An older version changes the elements that it knows, and passes the others on. */
+    /** Such a release changed the elements that it knew, and passed the others on. */
     const olderWrites = (change: Partial<SessionRecord>): void =>
       house.says('b'.repeat(32) as PeerId, key, SESSION.encode({ ...window(), ...change }));
-    const isOutdated = () =>
-      house.withPeople(({ queues }) => queues.isWindowOutdated({ profile: anna.profile, device: PHONE }));
-    return { ...house, window, olderWrites, isOutdated };
+
+    // Releases up to 0.9 showed it 400 songs of the list.
+    const shown = all.slice(980, 1_380);
+    const cursor = { ...window().cursor!, window: { index: 20, length: 400, checksum: checksumOf(shown) } };
+    olderWrites({ songs: shown, index: 20, cursor });
+    return { ...house, window, olderWrites };
   };
 
-  t.test('the window has 400 songs and moves before it runs out', async (t) => {
-    const { window, olderWrites, queue, isOutdated, update } = await mixed();
-    t.has(window(), { songs: all.slice(980, 1_380), index: 20 });
+  t.test('its place in the window is a place in the whole list, and the next write drops the window', async (t) => {
+    const { window, olderWrites, queue, update } = await mixed();
     olderWrites({ index: 100 });
     t.has(await queue(), { index: 1_080, songs: all });
-    t.equal(await isOutdated(), false);
-    olderWrites({ index: 390 });
-    t.equal(await isOutdated(), true);
     await update({});
-    t.has(window(), { songs: all.slice(1_350, 1_750), index: 20 });
+    t.strictSame(window().songs, [all[1_080]]);
+    t.has(await queue(), { index: 1_080, songs: all });
   });
 
   t.test('its edits keep the songs outside the window', async (t) => {
@@ -224,18 +224,6 @@ t.test('beside an older computer', async (t) => {
     t.equal((await queue()).songs.join(), edited);
     await update({ index: 1_001 });
     t.equal((await queue()).songs.join(), edited);
-  });
-
-  t.test('its pause wins over a simultaneous correction of the position in its queue', async (t) => {
-    const { window, olderWrites, queue, update, says } = await mixed();
-    olderWrites({ songs: songs('abc'), index: 0 });
-    const before = window();
-    const sounding = before.sounding!;
-    await update({ positionMs: 0, placeAtMs: sounding.placeAt + 50, ifBeganAtMs: sounding.placeAt });
-    t.equal(window().sounding?.placeAt, sounding.placeAt + 50);
-    const paused = { ...before, playing: false, sounding: { ...sounding, pressed: sounding.pressed + 1 } };
-    says('b'.repeat(32) as PeerId, key, SESSION.encode(paused));
-    t.has(await queue(), { playing: false });
   });
 
   t.test('its new queue replaces the whole list, and can be edited by entry', async (t) => {

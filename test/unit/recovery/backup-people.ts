@@ -86,13 +86,6 @@ t.test('names return on a new installation, and an older backup never undoes a r
   }
 });
 
-t.test('names are skipped while an older computer would misread them', async (t) => {
-  const backup = await backupOf(await homeOf(t, heron, 'Anna', 'Annie'));
-  const here = computer(t);
-  t.equal((await restore(here, backup, { canRename: false })).skipped.unsupported, 1);
-  t.strictSame(likesIn(here), { Anna: [heron] });
-});
-
 t.test("a restore neither takes a person's name nor joins two people", async (t) => {
   const long = 'A'.repeat(32);
   for (const [[first, ...later], [own, ...ownLater], expected] of [

@@ -1,7 +1,10 @@
 // Anti-entropy between two replicas over real connections, and what it rests on: deltas that agree with their vectors, snapshots
 // that are given back, heads that never go back, batches that are on the disk.
 import { EventEmitter, once } from 'node:events';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
+import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { type BootId, type EpochId, hex, idToBytes, type NetworkId, type PeerId, randomEpochId, randomId } from '../../../lib/ids.ts';
@@ -9,7 +12,7 @@ import { Keyring } from '../../../lib/crypto/keyring.ts';
 import { LAMPORT_LEAP_MAX } from '../../../lib/lamport.ts';
 import { FRAME_BYTES_MAX, OPERATIONS_PER_FRAME, REQUESTS_IN_FLIGHT_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
-import type { Operation } from '../../../lib/protocol/operation.ts';
+import { type Operation, toTuple } from '../../../lib/protocol/operation.ts';
 import { EMPTY_VECTOR, vectorToTuples } from '../../../lib/protocol/vector.ts';
 import { digestOf } from '../../../lib/protocol/digest.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
@@ -21,6 +24,7 @@ import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.t
 import type { OperationBatch } from '../../../storage/operation-batch.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { NETWORK, openReplica, type OpenReplica, replicaOptions, takeDelta } from '../../fixtures/replica.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 const changes = (count: number, bytes = 1) => Array.from({ length: count }, (_, i) => ({ key: `k${i}`, value: new Uint8Array(bytes) }));
@@ -177,6 +181,30 @@ t.test('a large delta that lay aside and is gone is noticed at the next start, a
   await reopened.write([{ key: 'holding/y', value: text('.') }]);
   await reopened.close();
   t.equal((await new OperationStore(database, 'home').load()).merging, null);
+});
+
+t.test('a merge that release 0.9 left half done continues from the frames that it put aside', async (t) => {
+  const { database, store, replica } = await open(t);
+  const origin = randomId<PeerId>();
+  const epoch = randomEpochId();
+  const operations = changes(10).map((change, i): Operation => ({ origin, epoch, seq: i + 1, lamport: i + 1, ...change }));
+  await replica.close();
+
+  // Each frame follows its length, and a piece has eight frames.
+  const frames = operations.map((operation) => encode([toTuple(operation)]));
+  const folder = join(dirname(database.location), 'aside', 'home');
+  await mkdir(folder, { recursive: true });
+  await writeFile(join(folder, 'delta'), frames.flatMap((frame) => [Uint8Array.of(0, 0, 0, frame.length), frame]));
+  const puts = operations.slice(0, 8);
+  const merging = { aside: 'delta', origin, vector: new Map([[epoch, 10]]), pieces: 2, done: 1 };
+  await store.commit({ puts, superseded: [], heads: [], digest: digestOf(puts), lamport: 8, merging });
+
+  const reopened = await Replica.open(replicaOptions(replica.self, new OperationStore(database, 'home')));
+  // The ledger takes up the merge with its first task.
+  await reopened.write([{ key: 'holding/y', value: text('.') }]);
+  await until('the merge ends', SOON_MS, () => reopened.vector(origin).get(epoch), (head) => head === 10);
+  t.same(told((await takeDelta(reopened, origin, EMPTY_VECTOR)).operations), told(operations));
+  await reopened.close();
 });
 
 // --- over connections

@@ -104,10 +104,13 @@ t.test('a listener and a distant copy ask for single chunks', async (t) => {
   t.equal(Math.max(...source.counts), 1);
 });
 
-t.test('a provider that ignores the count, like release 0.6, sends each chunk once', async (t) => {
+t.test('a provider that answers with single chunks sends each chunk once', async (t) => {
   const { peer, requestBytes, counts } = await owner(t);
-  const older: ChunkLink = { peer, requestBytes: (method, params) => requestBytes(method, (params as []).slice(0, 3)) };
-  t.strictSame(await fetchFrom(t, [older]), []);
+  const single: ChunkLink = {
+    peer,
+    requestBytes: (method, params) => requestBytes(method, (params as unknown[]).with(3, 1)),
+  };
+  t.strictSame(await fetchFrom(t, [single]), []);
   t.equal(counts.length, CHUNKS);
 });
 

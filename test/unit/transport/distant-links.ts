@@ -1,7 +1,6 @@
 // Which distant links count as part of this home.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import t from 'tap';
-import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { DistantLinks, type MeasuredConnection } from '../../../peer/transport/distant-links.ts';
@@ -44,7 +43,6 @@ async function linkOf(changes: Partial<MeasuredConnection> & { roundTripMs?: num
 }
 
 t.test('only a quick link between private addresses, without a tunnel, is fast', async (t) => {
-  const unsupported = () => Promise.reject(new PeerError('UNSUPPORTED', 'no such method'));
   for (const [changes, kind, bytesMax] of [
     [{}, 'fast', 300_000],
     [{ mbit: 10 }, 'slow', 400_000],
@@ -52,7 +50,6 @@ t.test('only a quick link between private addresses, without a tunnel, is fast',
     [{ tunnelled: true }, 'tunnel', 0],
     [{ hello: { route: 'tunnel' } }, 'tunnel', 0],
     [{ endpoints: { local: '192.168.1.10', remote: '203.0.113.5' } }, 'internet', 0],
-    [{ requestBytes: unsupported }, 'older-release', 0],
   ] as const) {
     const link = await linkOf(changes);
     t.same([link.kind(), link.it.bytes <= bytesMax], [kind, true], JSON.stringify(changes));

@@ -130,14 +130,6 @@ t.test(
   },
 );
 
-t.test('the six names that release 0.7 reads are the chosen ones, and then those of common routers', async (t) => {
-  const firstSix = (advertised: string[], isOpen: boolean): readonly string[] =>
-    new OwnNames({ advertised, hostname: 'nas', clock: systemClock }).announced({ isOpen }).slice(0, 6);
-  const common = ['nas', 'nas.fritz.box', 'nas.lan', 'nas.home', 'nas.localdomain'];
-  t.strictSame(firstSix(['music.example'], false), ['music.example', ...common]);
-  t.strictSame(firstSix(['music.example'], true), [...common, 'nas.local']);
-});
-
 t.test('the largest hello is within its limit', async (t) => {
   const end = { side: 'client', binding: new Uint8Array(32) } as const;
   const longest = Array(4).fill('a'.repeat(63)).join('.').slice(0, limits.HOST_CHARACTERS_MAX);

@@ -43,7 +43,6 @@ function expecting(
     ask: (_: PeerId, method: string, params: unknown) => request(method, params),
     online: () => [PEER],
     isOnline: () => true,
-    supports: () => true,
     nameOf: () => 'attic',
   };
   const clock = new ManualClock();
@@ -140,7 +139,7 @@ t.test('trust sends the subnet before the router', async (t) => {
 });
 
 t.test('links lists six fields for each member', async (t) => {
-  const links = () => [{ peer: PEER, name: 'attic', distant: true, lastHeardMs: 1.6, tunnel: '', isOlder: false }];
+  const links = () => [{ peer: PEER, name: 'attic', distant: true, lastHeardMs: 1.6, tunnel: '' }];
   const method = new Reachability({ clock: new ManualClock(), links } as never).handlers().get('links');
   t.strictSame(await method?.handler(null, {} as never), {
     kind: 'value',

@@ -4,7 +4,7 @@ import { encode } from '../../../lib/codec.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
-import { newest } from '../../../peer/user-data/base/merge.ts';
+import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { storedMarks } from '../../../peer/user-data/marks.ts';
@@ -33,7 +33,6 @@ function computer(digit: string, clockErrorMs = 0) {
     rate: (rating: Rating | null) => ratings.rate(anna, song, rating),
     rateUntimed: (number: number) => made.says(self, RATING, MARK.encode({ number, rest: [] })),
     rating: () => ratings.ratingOf(anna.profile, song.id),
-    olderRating: () => newest(made.store.winners(RATING), MARK.decode)?.record.number,
     async likes(): Promise<SongId[]> {
       await made.people.settled();
       return stars.of(anna.profile).map((star) => star.song);
@@ -138,40 +137,30 @@ t.test('a write without a readable time keeps its logical order', async (t) => {
   t.equal(ahead.rating(), 4);
 });
 
-t.test('the winner is rewritten once, which does not beat a change that is on its way', async (t) => {
+t.test('a winner that release 0.9 wrote again neither counts as a new action nor beats one on its way', async (t) => {
   const busy = computer('a');
   const quiet = computer('b');
-  const older = computer('c');
+  const late = computer('c');
   busy.getBusy();
   await busy.rate(2);
   await quiet.rate(5);
-  await meet(busy, quiet, older);
-  older.rateUntimed(3);
+  await meet(busy, quiet, late);
+  late.rateUntimed(3);
+
+  // The computer's own action moves into the time's register, and the winner's value follows.
+  const own = (key: string) => busy.store.winners(key).find(({ origin }) => origin === busy.self)!;
+  const [at, seen] = elementsOf(own(`${RATING}/at`).value!);
+  const original = [own(RATING).lamport, own(RATING).value];
   busy.getBusy();
-  await Promise.all([busy.ratings.concede(), busy.ratings.concede()]);
-  t.strictSame([busy.olderRating(), busy.written.length], [5, 2]);
-  await meet(busy, older);
-  await busy.ratings.concede();
-  t.strictSame([busy.rating(), busy.olderRating()], [3, 3]);
+  busy.says(busy.self, `${RATING}/at`, encode([at, seen, original]));
+  busy.rateUntimed(5);
+  await meet(busy);
+  t.equal(busy.rating(), 5);
+  await meet(busy, late);
+  t.equal(busy.rating(), 3);
 });
 
-t.test('a computer whose own action has yet to return does not write over it', async (t) => {
-  const busy = computer('a');
-  const quiet = computer('b');
-  const afterNewKey = computer('b');
-  busy.getBusy();
-  await busy.rate(2);
-  await quiet.rate(5);
-  await meet(busy, quiet);
-  await busy.ratings.concede();
-  afterNewKey.receive(busy.store.all().filter(({ origin }) => origin === busy.self));
-  await afterNewKey.people.settled();
-  await afterNewKey.ratings.concede();
-  await meet(busy, afterNewKey);
-  t.strictSame([afterNewKey.written, busy.rating()], [[], 5]);
-});
-
-t.test('after any order of actions, meetings and rewrites, every release shows the last action', async (t) => {
+t.test('after any order of actions and meetings, every computer shows the last action', async (t) => {
   for (let seed = 0; seed < 50; seed++) {
     const random = seededRandom(seed);
     const all = ['a', 'b', 'c', 'd'].map((digit) => computer(digit));
@@ -182,11 +171,8 @@ t.test('after any order of actions, meetings and rewrites, every release shows t
       last = ([undefined, 1, 2, 3] as const)[integerBetween(random, 0, 3)];
       await any().rate(last ?? null);
       await meet(any(), any());
-      await any().ratings.concede();
     }
     await meet(...all);
-    for (const one of all) await one.ratings.concede();
-    await meet(...all);
-    t.strictSame([...new Set(all.flatMap((one) => [one.rating(), one.olderRating()]))], [last], `seed ${seed}`);
+    t.strictSame([...new Set(all.map((one) => one.rating()))], [last], `seed ${seed}`);
   }
 });

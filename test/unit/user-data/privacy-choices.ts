@@ -6,6 +6,7 @@ import type { PeerId } from '../../../lib/ids.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { VISIBILITY_SCALE } from '../../../peer/user-data/playlists/playlist-details.ts';
 import { peopleInMemory, type PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ANNA = profileNamed('Anna');
@@ -32,7 +33,7 @@ async function house() {
     busy,
     quiet,
     other: other.id,
-    inOlderRelease,
+    key,
     set: ({ people }: PeopleInMemory, visibility: Visibility) => people.playlists.changeDetails(id, { visibility }),
     setInOlderRelease: (one: PeopleInMemory, letter: string, visibility: Visibility) =>
       one.says(idOf(letter), key, encode([visibility, ...inOlderRelease(one).slice(1)])),
@@ -76,14 +77,18 @@ t.test('in existing data the last write wins', async (t) => {
   t.equal(await synced(), 'collaborative');
 });
 
-t.test('older releases are shown the winner, without undoing a choice made meanwhile', async (t) => {
-  const { busy, quiet, set, setInOlderRelease, inOlderRelease, synced } = await house();
+t.test('a winner that release 0.9 wrote again does not undo a choice made meanwhile', async (t) => {
+  const { busy, quiet, key, set, setInOlderRelease, synced } = await house();
   await set(busy, 'visible');
+  const { lamport, value } = busy.store.winners(key)[0]!;
   setInOlderRelease(quiet, 'c', 'private');
   t.equal(await synced(), 'private');
-  const writes = busy.written.length;
-  await Promise.all([busy.people.playlists.concede(), busy.people.playlists.concede()]);
-  t.strictSame([inOlderRelease(busy)[0], busy.written.length], ['private', writes + 1]);
+
+  // The value shows the winner, and its choice keeps the level and the time that it had.
+  const [, note, choice] = elementsOf(value!);
+  const [author, , level, , seen] = choice as unknown[];
+  const shownLevel = VISIBILITY_SCALE.indexOf('private');
+  busy.says(idOf('a'), key, encode(['private', note, [author, shownLevel, level, lamport, seen]]));
   await set(quiet, 'collaborative');
   t.equal(await synced(), 'collaborative');
 });

@@ -166,20 +166,20 @@ t.test('a playlist entry stays on its album, and falls back to the stored song w
   t.same(await tracks(), [MP3, CONCERT, FLAC]);
 });
 
-t.test('a queue stores ids that older versions can play, and returns the ids that were picked', async (t) => {
+t.test('a session stores the id of an audio file, and the queue returns the ids that were picked', async (t) => {
   const { people, read, says, lastValue } = world(t);
   const picked = [DELUXE, FLAC, CONCERT, MP3];
-  await people.queues.save(anna, PHONE, { songs: picked, index: 1, positionMs: 0, playing: true });
+  await people.queues.save(anna, PHONE, { songs: picked, index: 0, positionMs: 0, playing: true });
   const stored = SESSION.decode(lastValue());
-  t.same(stored.songs, [FLAC, FLAC, CONCERT, MP3]);
+  t.same(stored.songs, [FLAC]);
   const songs = async () => (await read()).queues.of(profile).get(PHONE)?.songs;
   t.same(await songs(), picked);
-  t.same(people.queues.nextAfter(MP3), [CONCERT]);
+  t.same(people.queues.nextAfter(MP3), [FLAC]);
   const key = queueKey({ profile, device: PHONE });
   says(OLDER, key, SESSION.encode({ ...stored, playing: false }));
   t.same(await songs(), picked, 'after an older computer has paused it');
   const reordered = [CONCERT, FLAC, FLAC, MP3, FLAC];
-  says(OLDER, key, SESSION.encode({ ...stored, songs: reordered }));
+  says(OLDER, key, SESSION.encode({ ...stored, songs: reordered, hints: undefined }));
   t.same(await songs(), reordered, 'after an older computer has reordered it');
 });
 

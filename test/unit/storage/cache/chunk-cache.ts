@@ -236,7 +236,7 @@ t.test('a chunk that rotted is forgotten, withdrawn, and written anew in its pla
   const { size } = await stat(path);
   await overwrite(path, CHUNKS_AT + CHUNK_BYTES + 200, randomBytes(100));
   t.strictSame(await readAll(cache, song), [0, 2]);
-  t.same(cache.bitmapOf(song.payload), [0b101]);
+  t.equal(cache.hasChunk(song.payload, 1), false);
   t.ok(await fillCache(cache, song, [1]));
   t.strictSame(events, ['completed', 1, 'lost', 'completed']);
   t.strictSame(await readAll(cache, song), [0, 1, 2]);

@@ -3,7 +3,7 @@
 import { leavesLan } from '../../../discovery/tunnels.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { PeerId } from '../../../lib/ids.ts';
+import { type PeerId, shortId } from '../../../lib/ids.ts';
 import { DISTANT_KEEPALIVE_MS, FRAME_BYTES_MAX } from '../../../lib/limits.ts';
 import { type Pace, PACE_TIMES } from '../../../lib/pace.ts';
 import { type Channel, decodeFailure, type Endpoints, type RemoteAddress } from './channel.ts';
@@ -11,6 +11,7 @@ import { FRAME, type Frame } from './frame.ts';
 import type { Hello, Purpose } from './hello.ts';
 import { Requester, type RequestOptions } from './requester.ts';
 import { type Reply, Responder } from './responder.ts';
+import { unknownRequest } from './unknown-request.ts';
 
 export interface RequestContext {
   readonly peer: PeerId;
@@ -42,7 +43,7 @@ export class Connection {
   readonly endpoints: Endpoints;
   /** Whether the connection leaves this LAN. Both ends come to the same result. */
   readonly distant: boolean;
-  /** Whether this end is in a tunnel. Unlike `distant`, it also holds for a connection to a released version. */
+  /** Whether this end is in a tunnel. */
   readonly tunnelled: boolean;
   /** Resolves with the reason, CLOSED if it was this side's wish, and never rejects. */
   readonly closed: Promise<PeerError>;
@@ -64,14 +65,10 @@ export class Connection {
     this.distant = leavesLan(channel.route, hello.route ?? channel.route);
     this.tunnelled = channel.route === 'tunnel';
     this.#channel = channel;
-    this.#requester = new Requester(channel);
+    this.#requester = new Requester(channel, hello.name || shortId(hello.peer));
     const respond = (method: string, params: unknown, signal: AbortSignal): Reply | Promise<Reply> => {
       const handler = handlers.get(method);
-      if (!handler)
-        throw new PeerError(
-          'UNSUPPORTED',
-          `this computer does not support ${method}; it may be running an older version`,
-        );
+      if (!handler) throw unknownRequest(method);
       return handler(params, { peer: hello.peer, remote: channel.remote, signal });
     };
     this.#responder = new Responder(channel, respond, report);

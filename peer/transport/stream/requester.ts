@@ -5,6 +5,7 @@ import { FRAME_BYTES_MAX, REQUEST_TIMEOUT_MS, REQUESTS_IN_FLIGHT_MAX } from '../
 import { decodeFailure, type Channel } from './channel.ts';
 import { PartQueue } from './credit.ts';
 import { FRAME, type Frame, type FrameType } from './frame.ts';
+import { withUpdateAdvice } from './unknown-request.ts';
 
 export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
@@ -24,12 +25,15 @@ const unexpected = (): PeerError => new PeerError('BAD_FRAME', 'an answer of the
 
 export class Requester {
   readonly #channel: Channel;
+  readonly #computer: string;
   readonly #calls = new Map<number, Call>();
   #lastId = 0;
   #closed: PeerError | undefined;
 
-  constructor(channel: Channel) {
+  /** @param computer the name of the computer that answers */
+  constructor(channel: Channel, computer: string) {
     this.#channel = channel;
+    this.#computer = computer;
   }
 
   async value(method: string, params: unknown, options: RequestOptions): Promise<unknown> {
@@ -127,7 +131,7 @@ export class Requester {
   take(frame: Frame): void {
     const call = this.#calls.get(frame.id);
     if (!call) return;
-    if (frame.type === FRAME.failed) call.fail(decodeFailure(frame.body));
+    if (frame.type === FRAME.failed) call.fail(withUpdateAdvice(decodeFailure(frame.body), this.#computer));
     else call.take(frame);
   }
 

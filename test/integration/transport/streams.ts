@@ -15,6 +15,7 @@ import { Keyring, ROTATION_MS } from '../../../lib/crypto/keyring.ts';
 import { CHUNK_BYTES, FRAME_BYTES_MAX, HANDSHAKES_PER_HOST_MAX, HELLO_BYTES_MAX, REQUESTS_IN_FLIGHT_MAX, STREAM_CREDIT_BYTES } from '../../../lib/limits.ts';
 import { PACE_TIMES } from '../../../lib/pace.ts';
 import { closeNetwork, type Network, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { unknownMethod } from '../../../peer/services/service.ts';
 import { Channel, type RemoteAddress } from '../../../peer/transport/stream/channel.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
 import { BODY_BYTES_MAX, FRAME, FRAME_OVERHEAD_BYTES, type Frame, frameHeader, FrameReader, type FrameType, RAW_BYTES_MAX } from '../../../peer/transport/stream/frame.ts';
@@ -359,7 +360,19 @@ t.test('a PeerError travels with its code; a bug travels as INTERNAL and is repo
   t.match(told, { code: 'INTERNAL' });
   t.notMatch(String(told.message), /secret/);
   t.match(ben.reported, [{ message: 'secret of the house' }]);
-  await t.rejects(there.request('unheard-of', null), { code: 'UNSUPPORTED' });
+});
+
+t.test('a request that the other computer does not know says which computer to update', async (t) => {
+  const { there } = await startPair(t, {
+    role: () => Promise.reject(unknownMethod('unheard-of')),
+    volume: () => Promise.reject(new PeerError('UNSUPPORTED', 'this speaker has a fixed volume')),
+  });
+  const advice = { code: 'UNSUPPORTED', message: /^ben runs an older version.*update spotify-peer there$/ };
+  await t.rejects(there.request('unheard-of', null), advice);
+  await t.rejects(there.requestBytes('unheard-of', null), advice);
+  await t.rejects(there.requestStream('unheard-of', null).next(), advice);
+  await t.rejects(there.request('role', null), advice);
+  await t.rejects(there.request('volume', null), { code: 'UNSUPPORTED', message: 'this speaker has a fixed volume' });
 });
 
 t.test('a notice reaches its handler, and a bug there closes nothing', async (t) => {
@@ -411,7 +424,7 @@ t.test('on a line that takes nothing, what is given up is not asked for later, a
       sent.push([type, id]);
     },
   };
-  const requester = new Requester(channel as unknown as Channel);
+  const requester = new Requester(channel as unknown as Channel, 'attic');
   const abort = new AbortController();
   const late = requester.bytes('chunk', [], { timeoutMs: 20 });
   const called = requester.bytes('chunk', [], { signal: abort.signal });

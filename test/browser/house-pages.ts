@@ -124,7 +124,7 @@ appTest('in a private house, a name in a link logs nobody in', async (t, watch) 
   const study = await privateHouse(t, { Nora: 'owner' }, undefined, { name: 'study', ...LISTED });
   const laptop = await joined(t, study, { name: 'laptop', ...LISTED });
   const page = await watch.visit(
-    `${laptop.httpUrl}/settings/advanced?from=${study.core.id}#listener=Nora&section=computer`,
+    `${laptop.httpUrl}/house/this-computer?from=${study.core.id}#listener=Nora&section=computer`,
   );
   await page.getByRole('button', { name: 'Log in' }).waitFor();
   t.equal(await rename(page), 403);
@@ -132,5 +132,5 @@ appTest('in a private house, a name in a link logs nobody in', async (t, watch) 
 
   await watch.visit(`${study.httpUrl}/house/computers/${laptop.core.id}`, { name: 'Nora', password: PASSWORD, page });
   await page.getByText('You may be asked for your name and password there. To choose its folders').waitFor();
-  t.match(await link(page, 'Open laptop’s settings').getAttribute('href'), /\/settings\/advanced\?from=\w+$/);
+  t.match(await link(page, 'Open laptop’s settings').getAttribute('href'), /\/house\/this-computer\?from=\w+$/);
 });

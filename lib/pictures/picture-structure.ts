@@ -1,4 +1,5 @@
 // Reads the structure of picture files without decoding them.
+import { imageDimensionsFromData } from 'image-dimensions';
 import { pictureTypeOf } from './picture-type.ts';
 
 const START_OF_SCAN = 0xda;
@@ -36,36 +37,10 @@ export function jpegSamplesPerPixel(bytes: Uint8Array): number | undefined {
   );
 }
 
-function webpPixels(file: Buffer): number {
-  const form = file.toString('latin1', 12, 16);
-  if (form === 'VP8X') return (file.readUIntLE(24, 3) + 1) * (file.readUIntLE(27, 3) + 1);
-  if (form === 'VP8 ') return (file.readUInt16LE(26) & 0x3fff) * (file.readUInt16LE(28) & 0x3fff);
-  const sides = file.readUInt32LE(21);
-  return ((sides & 0x3fff) + 1) * (((sides >> 14) & 0x3fff) + 1);
-}
-
 /** The number of pixels that a picture's header claims; 0 if it is unknown. */
 export function pixelsOf(bytes: Uint8Array): number {
-  const file = bufferOf(bytes);
-  if (file.length < 30) return 0;
-  switch (pictureTypeOf(file)) {
-    case 'image/jpeg': {
-      const frame = jpegLayout(file)?.frame;
-      return frame && frame.length >= 5 ? frame.readUInt16BE(1) * frame.readUInt16BE(3) : 0;
-    }
-    case 'image/png':
-      return file.readUInt32BE(16) * file.readUInt32BE(20);
-    case 'image/webp':
-      return webpPixels(file);
-    case 'image/gif':
-      return file.readUInt16LE(6) * file.readUInt16LE(8);
-    case 'image/avif': {
-      const at = file.indexOf('ispe');
-      return at > 0 && at + 16 <= file.length ? file.readUInt32BE(at + 8) * file.readUInt32BE(at + 12) : 0;
-    }
-    default:
-      return 0;
-  }
+  const { width = 0, height = 0 } = imageDimensionsFromData(bytes) ?? {};
+  return width * height;
 }
 
 function isCompleteBmp(file: Buffer): boolean {

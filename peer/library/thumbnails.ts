@@ -1,8 +1,8 @@
 // Covers in the sizes that clients ask for: from this computer's disk, else from a computer that has the cover, else
 // made from the original, else from a larger thumbnail. A cover with too many pixels gets a placeholder, and any other
 // that cannot be shrunk is sent whole.
+import pLimit from 'p-limit';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { LimitedQueue } from '../../lib/async/limited-queue.ts';
 import { PIECE_BYTES_MAX, THUMBNAIL_REQUESTS_AT_ONCE, THUMBNAIL_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { ThumbnailStore } from '../../storage/cache/thumbnail-store.ts';
 import type { ByteHandler } from '../sharing/server.ts';
@@ -31,7 +31,7 @@ interface Made {
 
 export class Thumbnails {
   readonly #options: ThumbnailsOptions;
-  readonly #requests = new LimitedQueue(THUMBNAIL_REQUESTS_AT_ONCE);
+  readonly #requests = pLimit(THUMBNAIL_REQUESTS_AT_ONCE);
   readonly #getting = new Map<string, Promise<Uint8Array | null>>();
   /** Thumbnails being made here. Other computers wait only for these, so two computers never wait for each other. */
   readonly #making = new Map<string, Promise<Made | null>>();
@@ -70,7 +70,7 @@ export class Thumbnails {
   async #fromHolder(spec: ThumbnailSpec): Promise<Uint8Array | undefined> {
     const { pictures, store } = this.#options;
     if ((await pictures.holdersOf(spec.cover)).length === 0) return undefined;
-    return this.#requests.run(async () => {
+    return this.#requests(async () => {
       const signal = AbortSignal.timeout(THUMBNAIL_TIMEOUT_MS);
       // A computer may have gone offline during the wait.
       for (const { link, song } of await pictures.holdersOf(spec.cover)) {

@@ -2,7 +2,7 @@
 // from another computer's, else from the Cover Art Archive again.
 //
 // `found-cover` [cover 16, offset] -> bytes: up to 128 KiB of a cached picture. The last piece is shorter.
-import { LimitedQueue } from '../../../lib/async/limited-queue.ts';
+import pLimit from 'p-limit';
 import { checker } from '../../../lib/check.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { contentId, idToBytes } from '../../../lib/ids.ts';
@@ -40,7 +40,7 @@ export interface FoundPicturesOptions {
 
 export class FoundPictures {
   readonly #options: FoundPicturesOptions;
-  readonly #requests = new LimitedQueue(THUMBNAIL_REQUESTS_AT_ONCE);
+  readonly #requests = pLimit(THUMBNAIL_REQUESTS_AT_ONCE);
   readonly #refetching = new Map<string, Promise<Uint8Array | null>>();
   #patience: Promise<null> = Promise.resolve(null);
 
@@ -79,7 +79,7 @@ export class FoundPictures {
   };
 
   async #inHouse(cover: string): Promise<Uint8Array | undefined> {
-    return (await this.#options.store.read(cover)) ?? this.#requests.run(() => this.#fromOthers(cover));
+    return (await this.#options.store.read(cover)) ?? this.#requests(() => this.#fromOthers(cover));
   }
 
   /** The archive may have replaced a picture since it got its id, so the id can't verify it. */

@@ -10,6 +10,9 @@ export const EXTERNAL = [
   '@wasm-audio-decoders/ogg-vorbis',
   'mpg123-decoder',
   'opus-decoder',
+  // lib/text/decode.ts loads these only for text that isn't Unicode, and can't wait for `import()`.
+  'iconv-lite',
+  'jschardet',
   // `debug` uses this if it happens to be installed, and only development tools install it.
   'supports-color',
 ];

@@ -9,8 +9,8 @@ import { sidecarIdsOf, lyricsId as textId } from '../../lib/music/sidecars.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
-import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 import { pictureTypeOf, PICTURE_EXTENSIONS } from '../../lib/pictures/picture-type.ts';
+import { readUnicode } from '../../lib/text/unicode.ts';
 import { cueSheetOf } from './cue-sheet.ts';
 import type { Source } from './restore-plan.ts';
 
@@ -89,7 +89,7 @@ function lyricsOf(path: string, stored: StoredPath, id: string, read: ReadById):
     stem: stemOf(path),
     extensions: ['lrc', 'txt'],
     read: () => read(id),
-    extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
+    extensionOf: (bytes) => (parseLyrics(readUnicode(bytes))?.synced ? 'lrc' : 'txt'),
   };
 }
 

@@ -3,10 +3,12 @@
 import { basename, dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
+import type { CodePage } from '../../lib/text/code-pages.ts';
 import { stat } from '../gate/fs.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isPresent } from '../gate/presence.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
+import { earlierReadingOf } from './earlier-reading.ts';
 import { artistFilesNear } from './folders/artist-files-near.ts';
 import type { ArtistFile, GuestFiles } from './folders/artist-files.ts';
 import { isAlike, isUnchanged } from './folders/file-index.ts';
@@ -14,7 +16,7 @@ import { isBelow } from './folders/folder-look.ts';
 import type { SeenFile } from './folders/folder.ts';
 import type { Acceptance, KnownFile, KnownFiles } from './known-files.ts';
 import { AWAY, type BatchResult, type ScanPool, type ScanResult } from './pool.ts';
-import type { CodePage } from './tags/code-page.ts';
+import type { ScannedFile } from './scan-file.ts';
 import { unlessClosed } from './unless-closed.ts';
 import type { ScanRequest } from './worker-messages.ts';
 
@@ -62,7 +64,7 @@ export class BatchReader {
   /** Reads new and changed files. Resolves once the previous batch is stored, so that reading overlaps with storing. */
   async read(files: readonly SeenFile[]): Promise<{ readonly isDiskBound: boolean }> {
     for (const file of files) this.#reading.set(file.path, file);
-    const { results, isDiskBound } = await this.#run(files.map((file) => this.#requestFor(file)));
+    const { results, isDiskBound } = await this.#runInFull(files.map((file) => this.#requestFor(file)));
 
     const previous = this.#known.settled;
     for (const [i, file] of files.entries()) if (this.#finish(file)) this.#takeResult(file, results[i] as ScanResult);
@@ -79,7 +81,8 @@ export class BatchReader {
       const before = records[i];
       if (!before?.description) return [];
       // The audio of a damaged file is read too, because it may have been replaced from a backup with the same time.
-      return { file, before, request: this.#requestFor(file, before.isDamaged ? undefined : before) };
+      const request = this.#requestFor(file, before.isDamaged ? undefined : before);
+      return { file, before, request: { ...request, earlier: earlierReadingOf([before]) } };
     });
 
     const { results } = await this.#run(songs.map(({ request }) => request));
@@ -106,7 +109,7 @@ export class BatchReader {
     const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
 
     const request = { ...this.#requestFor(file), artistFiles: await this.#artistFilesOf(path) };
-    const result = (await this.#run([request])).results[0] as ScanResult;
+    const result = (await this.#runInFull([request])).results[0] as ScanResult;
     if (this.#closing.signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');
 
     if (!('error' in result)) this.#known.learn(file, result, how);
@@ -126,6 +129,32 @@ export class BatchReader {
   close(): Promise<void> {
     this.#closing.abort();
     return this.#options.pool.close();
+  }
+
+  /** Runs a batch of new or changed files. If one has text in a code page, and its song or its folder is already known,
+   *  its tags are read a second time, in the code page of what is stored. Other files cost no look-up. */
+  async #runInFull(requests: readonly ScanRequest[]): Promise<BatchResult> {
+    const batch = await this.#run(requests);
+
+    const again: { readonly i: number; readonly first: ScannedFile; readonly request: ScanRequest }[] = [];
+    for (const [i, first] of batch.results.entries()) {
+      if ('error' in first || !first.hasLegacyText) continue;
+      const request = requests[i]!;
+      const known = first.description;
+      const earlier = earlierReadingOf(await this.#known.relativesOf(request.path, known.song).catch(() => []));
+      if (earlier) again.push({ i, first, request: { ...request, earlier, known, isUntouched: true } });
+    }
+    if (again.length === 0) return batch;
+
+    const results = [...batch.results];
+    const seconds = await this.#run(again.map(({ request }) => request));
+    for (const [n, { i, first }] of again.entries()) {
+      const second = seconds.results[n] as ScanResult;
+      // The first reading stands for a file that has changed since, because it is about to be read anew.
+      if ('error' in second) results[i] = second;
+      else if (isAlike(first, second)) results[i] = { ...first, ...second, manifest: first.manifest };
+    }
+    return { ...batch, results };
   }
 
   /** Runs a batch. A file is only blamed for an error if its disk or share is present, because to a parser a failing

@@ -4,7 +4,7 @@
 import { dirname, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
-import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { CODE_PAGE_FILES_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal, type Original } from '../files/verify-original.ts';
@@ -13,6 +13,7 @@ import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { recordToKeep } from './damage.ts';
+import type { StoredFile } from './earlier-reading.ts';
 import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
@@ -111,7 +112,7 @@ export class KnownFiles {
   readonly #refusedPictures = new Map<string, readonly Problem[]>();
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
-  readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
+  readonly #lost = new LRUCache<SongId, StoredFile>({ max: LOST_FILES_REMEMBERED_MAX });
   /** Recently deleted files by `identityOf`. A download that is finished and renamed in one go looks like a new file. */
   readonly #lostFiles = new LRUCache<string, Original>({ max: LOST_FILES_REMEMBERED_MAX });
   /** Paths whose rollback couldn't read the store. The index lacks them, so a look would miss their deletion. */
@@ -170,8 +171,18 @@ export class KnownFiles {
     return this.#options.store.getMany(paths);
   }
 
+  /** What is stored about a file, about the same song at other paths, and about the files beside it, in that order. */
+  async relativesOf(path: string, song: SongId): Promise<(StoredFile | undefined)[]> {
+    const { store } = this.#options;
+    const copies = await store.pathsOfSong(song);
+    const beside = this.index.filesIn(dirname(path));
+    const paths = [path, ...copies.slice(0, CODE_PAGE_FILES_MAX), ...beside.slice(0, CODE_PAGE_FILES_MAX)];
+    return [...(await store.getMany([...new Set(paths)])), this.#lost.get(song)];
+  }
+
   /** Records a file that was scanned as a song. */
-  learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile, how?: Acceptance): void {
+  learn(seen: SeenFile, result: ScannedFile, how?: Acceptance): void {
+    const { description, manifest, hasUnreadSheets, hasLegacyText: _, ...scanned } = result;
     const { path, ctimeMs, disk, companionStamp = NO_COMPANIONS } = seen;
     const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
     const { readAs } = this.#options;
@@ -239,7 +250,8 @@ export class KnownFiles {
 
     const announce = async (before: KnownFile): Promise<void> => {
       if (!before.description) return;
-      this.#lost.set(before.description.song, before.description);
+      const { description, cue, readAs } = before;
+      this.#lost.set(description.song, { description, readAs, ...(cue && { cue }) });
       await this.#options.listener.onLost(before, cause);
     };
 
@@ -325,7 +337,9 @@ export class KnownFiles {
 
   /** A file inherits the history of its earlier record. A new path inherits that of a recently deleted song. */
   #planWrite(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
-    const description = before ? before.description : file.description && this.#lost.get(file.description.song);
+    const description = before
+      ? before.description
+      : file.description && this.#lost.get(file.description.song)?.description;
     const after = withHistory(file, description, before?.cue);
     return {
       writes: [{ path: file.path, file: after, manifest }],

@@ -1,6 +1,8 @@
 // A file's structure and tags, read without its audio. A file that isn't music is refused by its first kilobytes,
 // however large it is.
+import { isUtf8 } from 'node:buffer';
 import { PeerError } from '../../lib/errors.ts';
+import { type Decode, type DecodeHints, decoderFor } from '../../lib/text/decode.ts';
 import type { ByteSource } from './byte-source.ts';
 import { formatOf } from './formats/formats.ts';
 import { oggStreamAt } from './formats/layout-ogg.ts';
@@ -9,7 +11,6 @@ import { findLayout, type Layout } from './formats/layout.ts';
 import { video } from './formats/refusals.ts';
 import { refuseUnsupported } from './formats/unsupported.ts';
 import type { OpenFile } from './known-hashes.ts';
-import type { CodePage } from './tags/code-page.ts';
 import type { FolderFacts } from './tags/folder-facts.ts';
 import { type Id3v2, readId3v2 } from './tags/id3v2.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
@@ -23,7 +24,9 @@ export interface ParsedAudio {
   readonly parsed: ParsedTags;
   readonly folder: FolderFacts;
   /** Decodes the text of tags that don't name their encoding. */
-  readonly decode: (bytes: Uint8Array) => string;
+  readonly decode: Decode;
+  /** Whether any of the texts that have been decoded so far was not UTF-8. */
+  readonly hasLegacyText: () => boolean;
 }
 
 /** @throws PeerError NOT_AUDIO, BAD_FILE */
@@ -38,15 +41,27 @@ export function supportedLayout(path: string, source: ByteSource): Layout {
 export async function parseAudio(
   source: ByteSource,
   layout: Layout,
-  { folder, tagEncoding }: { readonly folder: FolderFacts; readonly tagEncoding?: CodePage | undefined },
+  { folder, ...hints }: { readonly folder: FolderFacts } & DecodeHints,
 ): Promise<ParsedAudio> {
   const front = leadingTags(source);
   const file = { source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, front.end) : undefined };
 
+  let hasLegacyText = false;
+  const watched =
+    (decode: Decode): Decode =>
+    (bytes) => {
+      hasLegacyText ||= !isUtf8(bytes);
+      return decode(bytes);
+    };
+
   const id3v2 = readId3v2(source);
-  const decode = folder.decoderFor({ source, id3v2 }, tagEncoding);
-  const parsed = await parseTags(file, { start: front.end, id3v2, decode });
-  return { file, front, id3v2, parsed, folder, decode };
+  const inAlbum = watched(folder.decoderFor({ source, id3v2 }, hints));
+  const parsed = await parseTags(file, { start: front.end, id3v2, decode: inAlbum });
+
+  // Only the parser finds the INFO tags of a WAV file, which it reads as Latin-1.
+  const info = parsed.native['exif']?.map(({ value }) => Buffer.from(String(value), 'latin1'));
+  const decode = info ? watched(decoderFor(info, hints)) : inAlbum;
+  return { file, front, id3v2, parsed, folder, decode, hasLegacyText: () => hasLegacyText };
 }
 
 /** A video track makes a file a film, except in the MP4 brands M4A and M4B, where it holds chapter pictures. */

@@ -5,12 +5,13 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import { REFUSED_PICTURES_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import type { CodePage } from '../../lib/text/code-pages.ts';
+import type { EarlierReading } from '../../lib/text/decode.ts';
 import { type ByteSource, FileSource } from './byte-source.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import { describeFile } from './describe-file.ts';
-import type { CodePage } from './tags/code-page.ts';
 import type { ArtistFile, GuestFiles } from './folders/artist-files.ts';
 import type { Problem } from './folders/folder.ts';
 import type { KnownFile, SidecarPaths } from './known-file.ts';
@@ -36,6 +37,8 @@ export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp'
   readonly audioHash?: string;
   /** Set if a cue sheet in the folder could not be read, so the file should be scanned again later. */
   readonly hasUnreadSheets?: true;
+  /** Set if its tags or a cue sheet in its folder are in a code page, which had to be chosen. */
+  readonly hasLegacyText?: true;
 }
 
 const REASONS: Record<string, string> = {
@@ -60,6 +63,8 @@ export interface ScanOptions {
   readonly surroundings?: FolderFactsCache;
   /** Of tags that do not say theirs, where it cannot be told. */
   readonly tagEncoding?: CodePage | undefined;
+  /** Text that is already stored. It decides the code page of old tags and cue sheets. */
+  readonly earlier?: EarlierReading | undefined;
   /** How the file was described when size and time were as they are now. Its sound is not read again unless it has changed. */
   readonly known?: FileDescription | undefined;
   /** The file itself has not changed since `known` was read, so none of it is hashed again. */
@@ -97,6 +102,7 @@ interface FoundCue {
   /** The sheet beside the file, if it has given the tracks and is small enough to store. */
   readonly sheetPath: string | undefined;
   readonly hasUnreadSheets: boolean;
+  readonly hasLegacySheets: boolean;
 }
 
 /** Splits a file into tracks by a cue sheet beside it or inside it. */
@@ -118,6 +124,7 @@ async function findCue({ path, audio, description }: DescribedFile, options: Sca
     cue: cue && { ...cue, ...(sheetBytes && { sheetBytes }) },
     sheetPath: sheetBytes && sheet.path,
     hasUnreadSheets: !sheets.isComplete,
+    hasLegacySheets: sheets.hasLegacyText === true,
   };
 }
 
@@ -163,7 +170,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const source = new FileSource(descriptor, stats.size);
   const layout = supportedLayout(path, source);
   const folder = await surroundings.of(path);
-  const audio = await parseAudio(source, layout, { folder, tagEncoding });
+  const audio = await parseAudio(source, layout, { folder, named: tagEncoding, earlier: options.earlier });
   refuseUnlessSong(audio);
 
   const hashes = hashesOf({ descriptor, ...audio.file }, stats, options);
@@ -175,7 +182,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const description = describeFile(audio, { path, name, rootName, stats, hashes, covers, lyricsFile });
 
   const described = { path, name, audio, description };
-  const { cue, sheetPath, hasUnreadSheets } = await findCue(described, options);
+  const { cue, sheetPath, hasUnreadSheets, hasLegacySheets } = await findCue(described, options);
   const portraits = await findPortraits(described, cue, options, refused);
 
   const sidecars = sidecarsOf(path, {
@@ -201,6 +208,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
     ...(guestFiles && { guestStamp: guestFiles.stamp }),
     ...(refused.length > 0 && { refusedPictures }),
     ...(hasUnreadSheets && { hasUnreadSheets }),
+    ...((hasLegacySheets || audio.hasLegacyText()) && { hasLegacyText: true }),
   };
 }
 

@@ -3,7 +3,7 @@ import type { ScannedFile, ScanOptions } from './scan-file.ts';
 
 export interface ScanRequest
   extends Pick<ScanOptions, 'name' | 'tagEncoding' | 'known' | 'isUntouched' | 'sheetStamp'>,
-    Pick<ScanOptions, 'rootName' | 'artistFiles' | 'guestFiles'> {
+    Pick<ScanOptions, 'rootName' | 'earlier' | 'artistFiles' | 'guestFiles'> {
   readonly path: string;
   /** Only the names in its tags are wanted, for searches. */
   readonly isForNames?: boolean;

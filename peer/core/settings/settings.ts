@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
 import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, openNetwork, parseNetworkName, storeOf } from '../../../lib/crypto/network-key.ts';
+import { type CodePage, codePageNamed } from '../../../lib/text/code-pages.ts';
+import { isUnicode, readUnicode } from '../../../lib/text/unicode.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { isDiskFull } from '../../../storage/disks/room.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
-import { type CodePage, codePageNamed } from '../../../storage/scanner/tags/code-page.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
-import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { Exposed, NetworkMove } from './pending-migrations.ts';
 import { type CopySettings, parseSettings, type ReplacementSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
@@ -279,7 +279,10 @@ const openFrom = ({ name, store = '' }: StoredNetwork): Network => ({ ...openNet
 async function readOrMake(folder: string, name: string, make: () => string): Promise<string> {
   try {
     // Windows editors may add a byte order mark, or save the file as UTF-16.
-    return readPlainText(await readFile(join(folder, name)));
+    const path = join(folder, name);
+    const bytes = await readFile(path);
+    if (!isUnicode(bytes)) throw new PeerError('BAD_FILE', `${path} is not UTF-8 text; save it as UTF-8, or restore it from a backup`);
+    return readUnicode(bytes);
   } catch (error) {
     if (codeOf(error) !== 'ENOENT') throw error;
     const text = make();

@@ -2,7 +2,7 @@
 // in, so anything doubtful gets a warning.
 import { isUtf8 } from 'node:buffer';
 import { type Network, networkFromText, passphraseWarning } from '../../../lib/crypto/network-key.ts';
-import { readPlainText, utf16OrderOf } from '../../../storage/scanner/tags/plain-text.ts';
+import { readUnicode, utf16OrderOf } from '../../../lib/text/unicode.ts';
 
 export interface KeyContext {
   /** The network's name, which a passphrase doesn't include. */
@@ -45,7 +45,7 @@ export async function networkFromKeyFile(
     );
     return current;
   }
-  const network = await networkFromTypedKey(readPlainText(bytes).trim(), context);
+  const network = await networkFromTypedKey(readUnicode(bytes).trim(), context);
   if (!current || !isSameNetwork(network, current)) {
     warn(
       `the key file is UTF-16. If your other computers don't appear, an older version may have misread it; ${USE_THE_CODE} on one of them`,

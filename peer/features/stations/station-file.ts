@@ -2,8 +2,8 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { STATIONS_MAX } from '../../../lib/limits.ts';
 import { tidy, unquoted } from '../../../lib/music/playlist-syntax.ts';
+import { readText } from '../../../lib/text/decode.ts';
 import { Entries, type RawEntry, refuseMoreThan } from '../../user-data/playlists/files/entries.ts';
-import { textOf } from '../../user-data/playlists/files/file-text.ts';
 import { readM3u } from '../../user-data/playlists/files/m3u.ts';
 import { readPls } from '../../user-data/playlists/files/pls.ts';
 
@@ -20,7 +20,7 @@ class StationEntries extends Entries {
 
 /** @throws PeerError BAD_USAGE, TOO_LARGE */
 export function stationsIn(bytes: Uint8Array): StationEntries['stations'] {
-  const text = textOf(bytes);
+  const text = readText(bytes);
   const entries = new StationEntries();
   if (/#EXT-X-(TARGETDURATION|STREAM-INF)/.test(text))
     throw new PeerError('BAD_USAGE', 'this file is part of an HLS stream; add the address that it came from instead');

@@ -1,6 +1,6 @@
 // Reads the current title from a station's stream, and writes it into the stream for players that display it.
 import { STATION_TITLE_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { readPlainText } from '../../../storage/scanner/tags/plain-text.ts';
+import { readText } from '../../../lib/text/decode.ts';
 
 type Bytes = AsyncIterable<Buffer>;
 export type OnTitle = (title: string) => void;
@@ -13,17 +13,11 @@ const ICY_UNIT = 16;
 const COMMENTS_BYTES = 4_096;
 /** Vorbis and Opus mark their comments. FLAC marks only its first header, which the comments follow. */
 const COMMENTS_MARKERS = ['\x03vorbis', 'OpusTags', '\x7fFLAC\x01'];
-/** The number of earlier titles that help to detect a station's code page. */
-const EARLIER_TITLES = 8;
 
 /** Stations don't name their encoding. The returned function takes a title with one character for each byte. */
 function decodingTitles(onTitle: OnTitle): OnTitle {
-  let earlier: Buffer[] = [];
   return (raw) => {
-    const bytes = Buffer.from(raw, 'latin1');
-    const text = readPlainText(bytes, earlier).slice(0, STATION_TITLE_CHARACTERS_MAX);
-    if (/[\x80-\xff]/.test(raw))
-      earlier = [bytes, ...earlier.filter((other) => !other.equals(bytes))].slice(0, EARLIER_TITLES);
+    const text = readText(Buffer.from(raw, 'latin1')).slice(0, STATION_TITLE_CHARACTERS_MAX);
     onTitle(text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\s]+/gu, ' ').trim());
   };
 }

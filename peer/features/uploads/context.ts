@@ -1,5 +1,5 @@
 // What the parts of uploading share.
-import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
+import type { CodePage } from '../../../lib/text/code-pages.ts';
 import type { FeatureContext } from '../../core/feature-context.ts';
 
 export interface UploadContext extends Pick<FeatureContext, 'clock' | 'core' | 'data' | 'music' | 'tasks'> {

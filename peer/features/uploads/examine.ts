@@ -5,13 +5,13 @@ import { PICTURE_BYTES_MAX } from '../../../lib/limits.ts';
 import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
+import type { CodePage } from '../../../lib/text/code-pages.ts';
 import { AudioNames, readSheet, withoutFolders } from '../../../storage/scanner/cue/folder-sheets.ts';
 import { LYRICS } from '../../../storage/scanner/folders/folder.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
 import { unsupportedFormatOf } from '../../../storage/scanner/formats/unsupported.ts';
 import { AWAY, ScanPool } from '../../../storage/scanner/pool.ts';
 import { readUpTo } from '../../../storage/scanner/tags/beside-music.ts';
-import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { inboxMissing } from './disk.ts';
 import type { StagedFile } from './unzip.ts';
 

@@ -3,6 +3,7 @@
 import { request } from 'node:http';
 import { PeerError } from '../../../lib/errors.ts';
 import { RENDERER_RESPONSE_BYTES_MAX, RENDERER_TIMEOUT_MS } from '../../../lib/limits.ts';
+import { readUnicode } from '../../../lib/text/unicode.ts';
 
 /** The device that a request goes to. */
 export interface Target {
@@ -32,15 +33,6 @@ export function urlAt(host: string, { url, base }: { url: string; base?: string 
 
 export const badResponse = ({ name }: Target, reason: string): PeerError =>
   new PeerError('BAD_MESSAGE', `${name} sent an invalid response (${reason}). Try restarting it.`);
-
-/** UPnP requires UTF-8, but some devices send the name that their owner typed in Latin-1. */
-function decode(bytes: Buffer): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return bytes.toString('latin1');
-  }
-}
 
 /** Sends a GET or a POST to a URL that `urlAt` returned. */
 export function send(target: Target, url: string, post?: Post): Promise<HttpResponse> {
@@ -82,7 +74,7 @@ export function send(target: Target, url: string, post?: Post): Promise<HttpResp
       });
       response.on('end', () => {
         clearTimeout(timer);
-        resolve({ status: response.statusCode ?? 0, text: decode(Buffer.concat(parts)) });
+        resolve({ status: response.statusCode ?? 0, text: readUnicode(Buffer.concat(parts)) });
       });
     });
     outgoing.end(post?.body);

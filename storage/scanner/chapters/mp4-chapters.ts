@@ -1,9 +1,9 @@
 // Reads the chapters of an MP4 file. Apple's programs write them as a text track, and others as Nero's `chpl` box.
 import { CHAPTERS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Chapter } from '../../../lib/music/extended-tags.ts';
+import { readUnicode } from '../../../lib/text/unicode.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
 import { bodiesAt } from '../formats/layout-mp4.ts';
-import { readPlainText } from '../tags/plain-text.ts';
 
 /** Enough for the longest `chpl` box, and for the sample tables of all chapters that are kept. */
 const BOX_BYTES_MAX = 72 * 1024;
@@ -55,7 +55,7 @@ function sampleOffsets(table: Tables): number[] {
 
 function titleAt(source: ByteSource, offset: number): string {
   const [high = 0, low = 0] = source.read(offset, 2);
-  return readPlainText(source.read(offset + 2, Math.min(high * 256 + low, 4 * TAG_CHARACTERS_MAX)));
+  return readUnicode(source.read(offset + 2, Math.min(high * 256 + low, 4 * TAG_CHARACTERS_MAX)));
 }
 
 function trackChapters(source: ByteSource, movie: Range): Chapter[] {

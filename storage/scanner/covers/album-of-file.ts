@@ -3,6 +3,7 @@ import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { plainName } from '../../../lib/music/names.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { decoderFor } from '../../../lib/text/decode.ts';
 import { leadArtist } from '../../library/names.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
@@ -10,8 +11,8 @@ import { leadingTags } from '../formats/layout-tags.ts';
 import { findLayout } from '../formats/layout.ts';
 import { withSource } from '../loaded-source.ts';
 import { readId3v2 } from '../tags/id3v2.ts';
+import { latin1TextsOf } from '../tags/latin1-texts.ts';
 import { parseTags } from '../tags/parse-tags.ts';
-import { readPlainText } from '../tags/plain-text.ts';
 import { wordsOf } from './picture-names.ts';
 
 /** Album and artist are as `wordsOf` returns them. All are empty where there is no tag. */
@@ -30,7 +31,8 @@ async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
 
   const start = leadingTags(source).end;
   const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
-  const options = { start, id3v2: readId3v2(source), decode: readPlainText };
+  const id3v2 = readId3v2(source);
+  const options = { start, id3v2, decode: decoderFor(latin1TextsOf(source, id3v2).texts) };
   const { common } = await parseTags({ source, layout, stream }, options);
 
   const artist = common.albumartist ?? common.artist ?? '';

@@ -3,14 +3,15 @@ import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
 import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/system/path-bytes.ts';
+import type { CodePage } from '../../../lib/text/code-pages.ts';
+import { type DecodeHints, type EarlierReading, readText } from '../../../lib/text/decode.ts';
+import { isUnicode } from '../../../lib/text/unicode.ts';
 import { readdir, readFile, stat } from '../../gate/fs.ts';
 import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
-import type { CodePage } from '../tags/code-page.ts';
 import { cleanText } from '../tags/clean-text.ts';
 import { type CueFile, type CueSheet, dividesFiles, parseCueSheet } from './sheet.ts';
 import { isSheetName, NO_SHEETS } from './sheet-stamp.ts';
-import { decodeSheet } from './sheet-text.ts';
 
 /** The part of a sheet that refers to one audio file. */
 export interface SheetMatch {
@@ -26,6 +27,8 @@ export interface FolderSheets {
   readonly problems: readonly Problem[];
   /** False if the disk refused a read, which may succeed later. */
   readonly isComplete: boolean;
+  /** Whether a sheet is not Unicode. */
+  readonly hasLegacyText?: boolean;
 }
 
 const NONE: FolderSheets = { matches: new Map(), problems: [], isComplete: true };
@@ -62,14 +65,19 @@ export class AudioNames {
   }
 }
 
-export async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
+async function sheetBytesOf(path: string): Promise<Buffer | undefined> {
   const stats = await stat(pathOnDisk(path));
   if (!stats.isFile()) return undefined;
   if (stats.size > CUE_SHEET_BYTES_MAX) throw new PeerError('BAD_FILE', 'it is too large');
-  return parseCueSheet(decodeSheet(await readFile(pathOnDisk(path)), tagEncoding));
+  return readFile(pathOnDisk(path));
 }
 
-async function readFolder(folder: string, tagEncoding: CodePage | undefined): Promise<FolderSheets> {
+export async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
+  const bytes = await sheetBytesOf(path);
+  return bytes && parseCueSheet(readText(bytes, { named: tagEncoding }));
+}
+
+async function readFolder(folder: string, hints: DecodeHints): Promise<FolderSheets> {
   const entries = await readdir(pathOnDisk(folder), { encoding: 'buffer' }).catch(() => undefined);
   if (entries === undefined) return { ...NONE, isComplete: false };
   const names = entries.map((entry) => pathFromBytes(entry)).sort();
@@ -77,6 +85,13 @@ async function readFolder(folder: string, tagEncoding: CodePage | undefined): Pr
   const matches = new Map<string, SheetMatch[]>();
   const problems: Problem[] = [];
   let isComplete = true;
+  let hasLegacyText = false;
+
+  const read = async (path: string): Promise<CueSheet | undefined> => {
+    const bytes = await sheetBytesOf(path);
+    hasLegacyText ||= bytes !== undefined && !isUnicode(bytes);
+    return bytes && parseCueSheet(readText(bytes, hints));
+  };
 
   const match = (path: string, sheet: CueSheet): void => {
     const namesakes = audio.find(stemOf(basename(path)));
@@ -105,30 +120,37 @@ async function readFolder(folder: string, tagEncoding: CodePage | undefined): Pr
       problems.push(unusableSheet(path, `only the first ${CUE_SHEETS_PER_FOLDER_MAX} sheets in a folder are read`));
       break;
     }
-    const sheet = await readSheet(path, tagEncoding).catch((error: unknown) => {
+    const sheet = await read(path).catch((error: unknown) => {
       const isBroken = error instanceof PeerError;
       problems.push(isBroken ? unusableSheet(path, error.message) : { path, reason: reasonOf(error) });
       isComplete &&= isBroken;
     });
     if (sheet) match(path, sheet);
   }
-  return { matches, problems, isComplete };
+  return { matches, problems, isComplete, hasLegacyText };
+}
+
+interface SheetOptions {
+  /** The result of `stampSheets`. Without it, the folder is always read. */
+  readonly sheetStamp?: number | undefined;
+  readonly tagEncoding?: CodePage | undefined;
+  readonly earlier?: EarlierReading | undefined;
 }
 
 /** Caches the sheets of the last folder, because the files of a folder are scanned one after another. */
 export class SheetReader {
-  #last: { readonly folder: string; readonly stamp: number; readonly sheets: FolderSheets } | undefined;
+  #last: { readonly folder: string; readonly options: SheetOptions; readonly sheets: FolderSheets } | undefined;
 
-  /** @param options.sheetStamp the result of `stampSheets`; without it, the folder is always read */
-  async read(
-    folder: string,
-    options: { readonly sheetStamp?: number | undefined; readonly tagEncoding?: CodePage | undefined },
-  ): Promise<FolderSheets> {
-    const { sheetStamp: stamp, tagEncoding } = options;
-    if (stamp === NO_SHEETS) return NONE;
-    if (this.#last?.folder === folder && this.#last.stamp === stamp) return this.#last.sheets;
-    const sheets = await readFolder(folder, tagEncoding);
-    this.#last = stamp !== undefined && sheets.isComplete ? { folder, stamp, sheets } : undefined;
+  async read(folder: string, { sheetStamp, tagEncoding, earlier }: SheetOptions): Promise<FolderSheets> {
+    if (sheetStamp === NO_SHEETS) return NONE;
+
+    const last = this.#last;
+    const isCached = last?.folder === folder && last.options.sheetStamp === sheetStamp;
+    if (isCached && (!last.sheets.hasLegacyText || last.options.earlier?.text === earlier?.text)) return last.sheets;
+
+    const sheets = await readFolder(folder, { named: tagEncoding, earlier });
+    const isKept = sheetStamp !== undefined && sheets.isComplete;
+    this.#last = isKept ? { folder, options: { sheetStamp, earlier }, sheets } : undefined;
     return sheets;
   }
 }

@@ -8,8 +8,8 @@ import {
   IGNORE_PATTERN_WILDCARDS_MAX,
 } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { readText } from '../../../lib/text/decode.ts';
 import { readFile, stat } from '../../gate/fs.ts';
-import { readPlainText } from '../tags/plain-text.ts';
 import { IGNORE_FILE_NAMES, type Problem, reasonOf } from './folder.ts';
 
 export interface IgnoreFile {
@@ -44,7 +44,7 @@ function isUsable(pattern: string): boolean {
 
 function parse(folder: string, name: string, bytes: Uint8Array): IgnoreFile {
   const isMpd = name === '.mpdignore';
-  const lines = readPlainText(bytes)
+  const lines = readText(bytes)
     .normalize()
     .split(/\r\n?|\n/)
     .map((line) => line.trim());

@@ -2,6 +2,7 @@
 // them with the other tags; they are only read when someone imports them.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { readUnicode } from '../../../lib/text/unicode.ts';
 import { FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
 import { leadingTags } from '../formats/layout-tags.ts';
@@ -9,7 +10,6 @@ import { findLayout } from '../formats/layout.ts';
 import { readId3v2 } from '../tags/id3v2.ts';
 import { NativeTags, tagNames } from '../tags/native-tags.ts';
 import { type ParsedTags, parseTags } from '../tags/parse-tags.ts';
-import { readPlainText } from '../tags/plain-text.ts';
 
 /**
  * The lowest value of ID3v2's rating frame (POPM, "popularimeter") for each number of stars, as Windows reads them.
@@ -35,7 +35,7 @@ const scaled = (value: number, most: number): number | undefined =>
 const guessed = (value: number): number | undefined => scaled(value, value < 1 ? 1 : value <= 5 ? 5 : 100);
 
 function ratingIn(parsed: ParsedTags): number | undefined {
-  const tags = new NativeTags(parsed);
+  const tags = new NativeTags(parsed, readUnicode);
   const popularimeters = Object.values(parsed.native)
     .flat()
     .filter(({ id }) => id === 'POPM')
@@ -60,7 +60,7 @@ export async function readRating(path: string): Promise<number | undefined> {
     if (layout === undefined) return undefined;
     const start = leadingTags(source).end;
     const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
-    const options = { start, id3v2: readId3v2(source), decode: readPlainText };
+    const options = { start, id3v2: readId3v2(source), decode: readUnicode };
     return ratingIn(await parseTags({ source, layout, stream }, options));
   } catch {
     return undefined;

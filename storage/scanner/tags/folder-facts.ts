@@ -1,21 +1,22 @@
 // Information about a music file that comes from the rest of its folder: the code page of legacy tags, sidecar covers
 // and lyrics, and the naming pattern. It is computed once per folder, since a folder's files are scanned consecutively.
+import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import { lyricsId, artistPictureId } from '../../../lib/music/sidecars.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { type Decode, type DecodeHints, decoderFor } from '../../../lib/text/decode.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { ArtistPictures } from '../covers/artist-pictures.ts';
 import { PictureFiles } from '../covers/choice.ts';
 import { FolderCovers } from '../covers/folder-covers.ts';
 import { lyricsFor, namesIn } from './beside-music.ts';
-import { type CodePage, codePageOf, decodeText } from './code-page.ts';
 import { lyricsAmong, lyricsPath } from './companion-names.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { type FolderNames, folderNamesOf } from './guess-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
-import { type Latin1Texts, latin1TextsOf } from './latin1-texts.ts';
+import { type Latin1Texts, latin1TextsOf, withoutCutUtf8 } from './latin1-texts.ts';
 
 /** A file that is being scanned, and the ID3v2 tag at its start. */
 export interface TaggedFile {
@@ -32,7 +33,8 @@ export class FolderFacts {
   readonly #lyrics: ReadonlyMap<string, string>;
   #songs: readonly Latin1Texts[] | undefined;
   #songNames: FolderNames | undefined;
-  readonly #pages = new Map<string, CodePage>();
+  /** By album. */
+  readonly #decoders = new Map<string, Decode>();
 
   constructor(folder: string, names: readonly string[], artistFiles = new PictureFiles(artistPictureId)) {
     this.#folder = folder;
@@ -61,32 +63,33 @@ export class FolderFacts {
     return bytes === undefined || bytes.byteLength === 0 ? '' : lyricsId(bytes);
   }
 
-  /**
-   * @param named the code page that the user configured for ambiguous text
-   * @returns a decoder for those of the file's tags that don't declare their encoding
-   */
-  decoderFor({ source, id3v2 }: TaggedFile, named: CodePage | undefined): (bytes: Uint8Array) => string {
-    let page: CodePage | undefined;
+  /** @returns a decoder for those of the file's tags that don't declare their encoding */
+  decoderFor({ source, id3v2 }: TaggedFile, hints: DecodeHints): Decode {
+    let song: Latin1Texts | undefined;
+    let decode: Decode | undefined;
     return (bytes) => {
-      if (page === undefined) {
-        const { album, texts } = latin1TextsOf(source, id3v2);
-        // `latin1TextsOf` doesn't cover the tags of WAV files.
-        page = this.#codePageOf({ album, texts: texts.length > 0 ? texts : [bytes] }, named);
-      }
-      return decodeText(bytes, page);
+      const text = withoutCutUtf8(bytes);
+      song ??= latin1TextsOf(source, id3v2);
+      // If all names are ASCII, a © in a comment must not decide the code page of the others.
+      if (song.texts.length === 0) return decoderFor([text], hints)(text);
+      return (decode ??= this.#albumDecoder(song, hints))(text);
     };
   }
 
   /** An album is tagged by one program on one computer, so its songs together give more evidence than one title. */
-  #codePageOf(song: Latin1Texts, named: CodePage | undefined): CodePage {
-    if (song.album === '') return codePageOf(song.texts, named);
-    const known = this.#pages.get(song.album);
+  #albumDecoder(song: Latin1Texts, hints: DecodeHints): Decode {
+    if (song.album === '' || song.texts.every((text) => isUtf8(text))) return decoderFor(song.texts, hints);
+
+    // What was stored earlier differs from song to song, so such a decoder isn't shared.
+    const shared = hints.earlier === undefined ? this.#decoders : undefined;
+    const known = shared?.get(song.album);
     if (known !== undefined) return known;
+
     this.#songs ??= this.#latin1Texts();
     const others = this.#songs.filter(({ album }) => album === song.album).flatMap(({ texts }) => texts);
-    const page = codePageOf([...song.texts, ...others], named);
-    this.#pages.set(song.album, page);
-    return page;
+    const decode = decoderFor([...song.texts, ...others], hints);
+    shared?.set(song.album, decode);
+    return decode;
   }
 
   #latin1Texts(): Latin1Texts[] {

@@ -1,10 +1,10 @@
 // Reads lyrics from ID3v2 frames: USLT has plain text, and SYLT has a time for each line or syllable. Frames that would
 // make music-metadata fail are hidden from it, and only read here.
 import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
+import { type Decode, decoderFor } from '../../../lib/text/decode.ts';
 import type { Frame } from './id3v2-frames.ts';
 import { type TimedText, wordsOf } from './lrc-line.ts';
 import { type Lyrics, type LyricsLine, parseLyrics } from './lyrics.ts';
-import { readPlainText } from './plain-text.ts';
 
 /** The SYLT time format for milliseconds. The alternative is MPEG frames, which no common tagger writes. */
 const MILLISECONDS = 2;
@@ -23,22 +23,32 @@ class FrameText {
     this.#at = at;
   }
 
+  get #isUtf16(): boolean {
+    return this.#encoding === 1 || this.#encoding === 2;
+  }
+
   get isOver(): boolean {
     return this.#at >= this.#bytes.byteLength;
   }
 
   /** Reads up to the next null terminator, or to the end. */
-  text(): string {
-    const width = this.#encoding === 1 || this.#encoding === 2 ? 2 : 1;
+  bytes(): Buffer {
+    const width = this.#isUtf16 ? 2 : 1;
     let end = this.#at;
     while (end < this.#bytes.byteLength && (this.#bytes[end] !== 0 || (width === 2 && this.#bytes[end + 1] !== 0)))
       end += width;
     const text = this.#bytes.subarray(this.#at, Math.min(end, this.#bytes.byteLength));
     this.#at = end + width;
+    return text;
+  }
 
-    if (width === 1) return readPlainText(text);
-    const isBigEndian = text[0] === 0xfe && text[1] === 0xff ? true : this.#encoding === 2;
-    return new TextDecoder(isBigEndian ? 'utf-16be' : 'utf-16le').decode(text);
+  /** One code page holds for all texts of a frame. */
+  decoderFor(texts: readonly Uint8Array[]): Decode {
+    if (!this.#isUtf16) return decoderFor(texts);
+    return (text) => {
+      const isBigEndian = text[0] === 0xfe && text[1] === 0xff ? true : this.#encoding === 2;
+      return new TextDecoder(isBigEndian ? 'utf-16be' : 'utf-16le').decode(text);
+    };
   }
 
   timeMs(): number {
@@ -52,8 +62,9 @@ class FrameText {
 function unsynced(content: Buffer): Lyrics | undefined {
   const frame = new FrameText(content, 4);
   // Skips the content descriptor.
-  frame.text();
-  return parseLyrics(frame.text(), content.toString('latin1', 1, 4));
+  frame.bytes();
+  const text = frame.bytes();
+  return parseLyrics(frame.decoderFor([text])(text), content.toString('latin1', 1, 4));
 }
 
 function lineOf(syllables: readonly TimedText[]): LyricsLine & { readonly startMs: number } {
@@ -67,9 +78,12 @@ function synced(content: Buffer): Lyrics | undefined {
   if (!SUNG_KINDS.includes(content[5] ?? 0)) return undefined;
 
   const frame = new FrameText(content, 6);
-  frame.text();
-  const parts: TimedText[] = [];
-  while (!frame.isOver) parts.push({ text: frame.text(), startMs: frame.timeMs() });
+  frame.bytes();
+  const timed: { readonly bytes: Buffer; readonly startMs: number }[] = [];
+  while (!frame.isOver) timed.push({ bytes: frame.bytes(), startMs: frame.timeMs() });
+
+  const decode = frame.decoderFor(timed.map(({ bytes }) => bytes));
+  const parts = timed.map(({ bytes, startMs }): TimedText => ({ text: decode(bytes), startMs }));
 
   // If line breaks are marked, a part without one is the next syllable of the current line.
   const areSyllables = parts.slice(1).some(({ text }) => /^[\r\n]/.test(text));

@@ -4,7 +4,6 @@ import type { Chapter } from '../../../lib/music/extended-tags.ts';
 import { bufferSource, type ByteSource } from '../byte-source.ts';
 import { type Frame, type Frames, framesOf } from './id3v2-frames.ts';
 import { type TagText, textsOfFrame } from './id3v2-texts.ts';
-import { readPlainText } from './plain-text.ts';
 import { ID3V2_HEADER_BYTES, type LeadingTag, leadingTags } from '../formats/layout-tags.ts';
 
 export interface Id3v2 {
@@ -150,8 +149,7 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
         ?.content()
         .subarray(1) ?? Buffer.alloc(0),
     lyrics,
-    chapters: (decode) =>
-      chapters.flatMap(({ content }) => chapterOf(content(), tag, latin1.length > 0 ? decode : readPlainText)),
+    chapters: (decode) => chapters.flatMap(({ content }) => chapterOf(content(), tag, decode)),
     plain(decode) {
       if (intact && latin1.length === 0) return source.read(tag.start, ID3V2_HEADER_BYTES + tag.bodyBytes);
       return writeTag(
@@ -160,9 +158,7 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
       );
     },
     written(decode) {
-      // If all names are ASCII, a © in a comment must not decide the album's code page.
-      const read = latin1.length > 0 ? decode : readPlainText;
-      return { type: `ID3v2.${tag.version}`, texts: frames.flatMap((frame) => textsOfFrame(frame, read)) };
+      return { type: `ID3v2.${tag.version}`, texts: frames.flatMap((frame) => textsOfFrame(frame, decode)) };
     },
   };
 }

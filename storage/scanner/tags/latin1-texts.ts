@@ -1,11 +1,12 @@
 // Collects the texts that claim to be Latin-1 or declare no encoding. Old taggers wrote them in the local code page.
+import { isAscii, isUtf8 } from 'node:buffer';
 import type { ByteSource } from '../byte-source.ts';
 import type { Id3v2 } from './id3v2.ts';
 
 export interface Latin1Texts {
   /** The same for all songs of an album; empty when the tags name none. */
   readonly album: string;
-  /** The texts that contain non-ASCII bytes. */
+  /** The texts that contain non-ASCII bytes, from which the code page is detected. */
   readonly texts: readonly Uint8Array[];
 }
 
@@ -24,6 +25,23 @@ function id3v1Texts(source: ByteSource): Buffer[] {
   });
 }
 
+/** ID3v1 cuts a text at 30 bytes, or at 29 with a terminator, and converters copy such texts to ID3v2. */
+const mayBeCut = ({ length }: Uint8Array): boolean => length === ID3V1_TEXT_BYTES || length === ID3V1_TEXT_BYTES - 1;
+
+/** Drops the half character at the end of a text in UTF-8 that was cut. */
+export function withoutCutUtf8(text: Uint8Array): Uint8Array {
+  if (!mayBeCut(text) || isUtf8(text)) return text;
+  const lastLead = text.findLastIndex((byte) => byte >= 0xc0);
+  const start = text.subarray(0, lastLead);
+  return text.length - lastLead < 4 && !isAscii(start) && isUtf8(start) ? start : text;
+}
+
+/** Half a character would make the detector rule out the double-byte code pages. */
+function withWholePairs(text: Uint8Array): Uint8Array {
+  const highBytesAtEnd = text.length - 1 - text.findLastIndex((byte) => byte < 0x80);
+  return mayBeCut(text) && highBytesAtEnd % 2 === 1 && !isUtf8(text) ? text.subarray(0, -1) : text;
+}
+
 /** @param front the ID3v2 tag of the same file, if it has one */
 export function latin1TextsOf(source: ByteSource, front: Id3v2 | undefined): Latin1Texts {
   const end = id3v1Texts(source);
@@ -31,6 +49,8 @@ export function latin1TextsOf(source: ByteSource, front: Id3v2 | undefined): Lat
   const album = Buffer.from(front?.album ?? end[2] ?? []).toString('latin1', 0, ID3V1_TEXT_BYTES);
   return {
     album: album.trim(),
-    texts: [...(front?.latin1 ?? []), ...end].filter((text) => text.some((byte) => byte >= 0x80)),
+    texts: [...(front?.latin1 ?? []), ...end]
+      .map((text) => withWholePairs(withoutCutUtf8(text)))
+      .filter((text) => !isAscii(text)),
   };
 }

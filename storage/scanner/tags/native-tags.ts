@@ -1,10 +1,10 @@
 // Looks up a file's tags by the names that they have in the file. music-metadata maps only some names of each format
 // to its common fields, and converts dates, gains and track numbers with a loss.
 import { CONTRIBUTORS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import type { Decode } from '../../../lib/text/decode.ts';
 import { cleanText } from './clean-text.ts';
 import type { TagText } from './id3v2-texts.ts';
 import type { ParsedTags } from './parse-tags.ts';
-import { readPlainText } from './plain-text.ts';
 
 /** If a file has several kinds of tag, the first one that has a field counts, as in music-metadata. */
 const PRIORITY = 'matroska APEv2 vorbis ID3v2.4 ID3v2.3 ID3v2.2 exif asf iTunes AIFF ID3v1'.split(' ');
@@ -40,15 +40,15 @@ function textsOfValue(id: string, value: unknown): TagText[] {
   return Object.entries(value).flatMap(([role, names]) => textsOfValue(`${id}:${role}`, String(names)));
 }
 
-function textsOfTag(type: string, tags: ParsedTags['native'][string]): TagText[] {
+function textsOfTag(type: string, tags: ParsedTags['native'][string], decode: Decode): TagText[] {
   const texts: TagText[] = [];
   for (const { id, value } of tags.flatMap((tag) => textsOfValue(tag.id, tag.value))) {
     const last = texts.at(-1);
     // The parser has split these text frames at every '/', so their parts are joined again.
     if (SLASHED.has(type) && last?.id === id && id.startsWith('T'))
       texts[texts.length - 1] = { id, value: `${last.value}/${value}` };
-    else if (WITHOUT_ENCODING.has(type) && /^[\0-\xff]*$/.test(value))
-      texts.push({ id, value: readPlainText(Buffer.from(value.slice(0, TAG_CHARACTERS_MAX), 'latin1')) });
+    else if (WITHOUT_ENCODING.has(type) && /^[\0-\xff]*$/.test(value) && /[\x80-\xff]/.test(value))
+      texts.push({ id, value: decode(Buffer.from(value.slice(0, TAG_CHARACTERS_MAX), 'latin1')) });
     else texts.push({ id, value });
   }
   return texts;
@@ -85,10 +85,10 @@ function indexed(type: string, written: readonly TagText[]): Tag {
 export class NativeTags {
   readonly #tags: readonly Tag[];
 
-  constructor({ native, id3v2 }: ParsedTags) {
+  constructor({ native, id3v2 }: ParsedTags, decode: Decode) {
     this.#tags = PRIORITY.flatMap((type) => {
       if (type === id3v2?.type) return indexed(type, id3v2.texts);
-      return native[type] === undefined ? [] : indexed(type, textsOfTag(type, native[type]));
+      return native[type] === undefined ? [] : indexed(type, textsOfTag(type, native[type], decode));
     });
   }
 

@@ -9,7 +9,6 @@ import { type Container, CONTAINERS, isMatroska } from '../formats/formats.ts';
 import { id3Genres } from './id3-genres.ts';
 import { type Id3v2, readId3v2, writeTag } from './id3v2.ts';
 import { matroskaTags } from './matroska-tags.ts';
-import { readPlainText } from './plain-text.ts';
 import { readDsfHead } from '../formats/layout-dsf.ts';
 import { findId3Chunk } from '../formats/layout-riff.ts';
 import type { Layout } from '../formats/layout.ts';
@@ -148,7 +147,7 @@ export async function parseTags(
     const parsed = await parse(source, { container, start });
     const tagAt = findId3Chunk(source, start);
     const inner = tagAt === undefined ? undefined : readId3v2(replaceStart(source, Buffer.alloc(0), tagAt));
-    return inner ? withId3v2(parsed, inner, readPlainText) : parsed;
+    return inner ? withId3v2(parsed, inner, decode) : parsed;
   }
 
   // Only these parsers can handle a leading ID3v2 tag.

@@ -1,13 +1,14 @@
 // Parses a file's tags and pictures without its audio, which may be on another computer. They lie in the file's
 // "edges", the bytes before the audio (prefix) and after it (suffix), which are parsed as if they were a whole file.
 import type { FileDescription } from '../../../lib/music/song.ts';
+import { readText } from '../../../lib/text/decode.ts';
+import { readUnicode } from '../../../lib/text/unicode.ts';
 import type { ByteSource } from '../byte-source.ts';
 import { containerOf } from '../formats/formats.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
 import { leadingTags } from '../formats/layout-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
 import { type ParsedTags, parseTags } from './parse-tags.ts';
-import { readPlainText } from './plain-text.ts';
 
 export interface FileEdges {
   readonly prefix: Uint8Array;
@@ -33,6 +34,10 @@ function silentSource({ prefix, suffix }: FileEdges, payloadBytes: number): Byte
   };
 }
 
+/** No text but lyrics is used from here, so a title isn't worth loading the detector of code pages. */
+const decodeLyrics = (bytes: Uint8Array): string =>
+  bytes.some((byte) => byte === 0x0a || byte === 0x0d) ? readText(bytes) : readUnicode(bytes);
+
 export interface SurroundingTags {
   readonly parsed: ParsedTags;
   readonly id3v2: Id3v2 | undefined;
@@ -52,9 +57,6 @@ export async function surroundingTags(
   const stream = container === 'ogg' ? oggStreamAt(source, start) : undefined;
   return {
     id3v2,
-    parsed: await parseTags(
-      { source, layout: { container, payload }, stream },
-      { start, id3v2, decode: readPlainText },
-    ),
+    parsed: await parseTags({ source, layout: { container, payload }, stream }, { start, id3v2, decode: decodeLyrics }),
   };
 }

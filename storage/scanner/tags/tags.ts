@@ -43,7 +43,7 @@ export class TagTexts {
   readonly #decode: DecodeLatin1;
 
   constructor(parsed: ParsedTags, decode: DecodeLatin1) {
-    this.native = new NativeTags(parsed);
+    this.native = new NativeTags(parsed, decode);
     this.#parsed = parsed;
     this.#decode = decode;
   }

@@ -2,8 +2,8 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import t from 'tap';
+import type { CodePage } from '../../../lib/text/code-pages.ts';
 import { watchOggComments, withoutIcyBlocks } from '../../../peer/features/stations/titles.ts';
-import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { oggFlac, opus } from '../../fixtures/audio.ts';
 import { encodeText } from '../../fixtures/music/code-pages.ts';
 
@@ -32,12 +32,6 @@ t.test('titles are read in the code pages that tags are', async (t) => {
     ['utf-8', '김하람 - 밤'],
   ];
   for (const [page, title] of titles) t.strictSame(await icyTitles([title], page), [title]);
-});
-
-t.test("a station's earlier titles settle one that is too short to tell", async (t) => {
-  const titles = ['Северный ветер - Дорога домой', 'News', 'DJ Max - Яд'];
-  t.strictSame(await icyTitles(titles, 'windows-1251'), titles);
-  t.notSame(await icyTitles(titles.slice(2), 'windows-1251'), titles.slice(2));
 });
 
 t.test('a station may play songs that were tagged in different code pages', async (t) => {

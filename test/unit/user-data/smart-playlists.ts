@@ -552,11 +552,8 @@ t.test('a smart playlist of Navidrome is read, however an editor saved it', asyn
     'by an old Mac': Buffer.from(EVENING.replaceAll('\n', '\r')),
     'in UTF-16': utf16,
     'in UTF-16, the other way round': Buffer.from(utf16).swap16(),
-    'in a western code page': Buffer.from(
-      EVENING.replace('–', '\x96').replace('“', '\x93').replace('”', '\x94'),
-      'latin1',
-    ),
   };
+  t.throws(() => readNsp(Buffer.from('{"name":"Été","all":[]}', 'latin1')), /must be saved as UTF-8/);
   for (const [how, bytes] of Object.entries(saved)) {
     t.same(
       readNsp(bytes),

@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { codeOf, PeerError } from '../../../../lib/errors.ts';
 import { contentId } from '../../../../lib/ids.ts';
 import { pathOnDisk } from '../../../../lib/system/path-bytes.ts';
+import { readText } from '../../../../lib/text/decode.ts';
 import type { FileProblem } from '../../../../lib/user-data/file-problems.ts';
 import { stat } from '../../../../storage/gate/fs.ts';
 import { withGate } from '../../../../storage/gate/gates.ts';
@@ -15,7 +16,6 @@ import {
   readPlaylistBytes,
 } from '../../../library/playlist-search.ts';
 import { calledBy } from '../../../user-data/playlists/files/entries.ts';
-import { textOf } from '../../../user-data/playlists/files/file-text.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../../user-data/playlists/files/read.ts';
 import type { FileSource } from '../../../user-data/playlists/follow-records.ts';
 import { contentHash, isFollowable, nameHash } from './file-ref.ts';
@@ -117,7 +117,7 @@ export class FollowableFiles {
     const { bytes, mtimeMs } = await readPlaylistBytes(path);
     const file = readPlaylistFile(bytes, path, await namesBeside(path));
     if (file.entries.length === 0) throw new PeerError('BAD_USAGE', `${name} contains no songs`);
-    if (isCutOff(textOf(bytes)))
+    if (isCutOff(readText(bytes)))
       throw new PeerError('BAD_USAGE', `${name} looks incomplete; save it again, with a line break at its end`);
     const place = await placeOf(dirname(path), nameHash(path));
     const source = { reader: this.readerOf(path), name: nameHash(path), place, content: contentHash(path, bytes) };

@@ -1,9 +1,10 @@
 // The interface of an export format's reader, and the decoding of a file's bytes into text.
+import { isUtf8 } from 'node:buffer';
 import type { TableHeadings } from '../../../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../../../lib/errors.ts';
+import { type Decode, fileDecoderFor } from '../../../../lib/text/decode.ts';
+import { utf16OrderOf } from '../../../../lib/text/unicode.ts';
 import type { WallClock } from '../../../../lib/time.ts';
-import { utf16OrderOf } from '../../../../storage/scanner/tags/plain-text.ts';
-import { textOf } from '../../../user-data/playlists/files/file-text.ts';
 import type { ImportRecord } from './records.ts';
 
 /** An uploaded file, or one file of an uploaded archive. */
@@ -46,24 +47,45 @@ const HEAD_CHARACTERS = 16_384;
 const FIRST_TRAILING_BYTE = 0x30;
 const LINE_FEED = 0x0a;
 
-/** Decodes a file piece by piece. Pieces end with a line where possible, since code pages are guessed from lines. */
-export async function* textIn(source: Source): AsyncGenerator<string> {
-  let utf16: InstanceType<typeof TextDecoder> | undefined;
-  let rest: Buffer | undefined;
+/** The most of a file that is held in memory to detect its code page. */
+const DETECTED_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Cuts a file between characters, and at the end of a line where possible. */
+async function* piecesOf(source: Source): AsyncGenerator<Buffer> {
+  let rest: Buffer = Buffer.alloc(0);
   for await (const chunk of source.bytes()) {
-    const order = rest === undefined ? utf16OrderOf(chunk) : undefined;
-    if (order !== undefined) utf16 = new TextDecoder(`utf-16${order}`);
-    rest ??= Buffer.alloc(0);
-    if (utf16 !== undefined) {
-      yield utf16.decode(chunk, { stream: true });
-      continue;
-    }
     const end =
       chunk.lastIndexOf(LINE_FEED) + 1 || chunk.findLastIndex((byte) => byte < FIRST_TRAILING_BYTE) + 1 || chunk.length;
-    yield textOf(Buffer.concat([rest, chunk.subarray(0, end)]));
+    yield Buffer.concat([rest, chunk.subarray(0, end)]);
     rest = chunk.subarray(end);
   }
-  if (rest?.length) yield textOf(rest);
+  if (rest.length > 0) yield rest;
+}
+
+/** Reads the file a second time, so that all of it decides on one code page. */
+async function decoderOf(source: Source): Promise<Decode> {
+  const pieces: Buffer[] = [];
+  let bytes = 0;
+  for await (const piece of piecesOf(source)) {
+    if (pieces.length > 0 && isUtf8(piece)) continue;
+    pieces.push(piece);
+    bytes += piece.length;
+    if (bytes >= DETECTED_BYTES_MAX) break;
+  }
+  return fileDecoderFor(pieces);
+}
+
+/** Decodes a file piece by piece. */
+export async function* textIn(source: Source): AsyncGenerator<string> {
+  let unicode: InstanceType<typeof TextDecoder> | undefined;
+  let legacy: Decode | undefined;
+  for await (const piece of piecesOf(source)) {
+    const order = unicode === undefined ? utf16OrderOf(piece) : undefined;
+    unicode ??= new TextDecoder(order === undefined ? 'utf-8' : `utf-16${order}`);
+
+    if (unicode.encoding === 'utf-8' && !isUtf8(piece)) legacy ??= await decoderOf(source);
+    yield legacy ? legacy(piece) : unicode.decode(piece, { stream: true });
+  }
 }
 
 export async function headOf(source: Source): Promise<string> {

@@ -10,7 +10,7 @@ import {
   IMPORT_ZIP_RATIO_MAX,
 } from '../../../../lib/limits.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
-import { decodeZipPaths } from '../../../../storage/scanner/tags/code-page.ts';
+import { readZipPaths } from '../../../../lib/text/decode.ts';
 import type { ExportFile } from './records.ts';
 import { errorInFile, type Source } from './source.ts';
 
@@ -46,7 +46,7 @@ export async function namedEntriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   for await (const entry of zip.eachEntry()) entries.push(entry);
 
   const undeclared = entries.filter((entry) => declaredPathOf(entry) === undefined);
-  const detected = decodeZipPaths(undeclared.map(({ fileNameRaw }) => fileNameRaw)).values();
+  const detected = readZipPaths(undeclared.map(({ fileNameRaw }) => fileNameRaw)).values();
   return entries.map((entry) => {
     const path = declaredPathOf(entry) ?? (detected.next().value as string);
     return { path: path.replaceAll('\\', '/'), entry };

@@ -1,9 +1,8 @@
 // Reads the location of a song in a playlist file. Programs write a plain path, a `file:` URL, or a path with the
 // escapes of a URL (VLC does). The result is always a plain path.
-import { isUtf8 } from 'node:buffer';
 import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { SCHEME, UNESCAPED, unquoted } from '../../../../lib/music/playlist-syntax.ts';
-import { readWindows1252 } from '../../../../lib/system/path-bytes.ts';
+import { displayPath, pathFromBytes } from '../../../../lib/system/path-bytes.ts';
 
 /** Schemes of files on this computer or on the LAN. All other schemes are web addresses. */
 const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);
@@ -11,13 +10,12 @@ const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);
 /** The most that one character of a path takes when it is escaped: "%E5%A4%9C". */
 const ESCAPED_LETTER_CHARACTERS = 9;
 
-/** Decodes the escapes (%XX) in a text. Old programs escaped their code page, and not UTF-8. */
+/** Decodes the escapes (%XX) in a text. They are the bytes of a file's name, and are read like a name on a disk. */
 export function unescaped(text: string): string {
   if (!text.includes('%')) return text;
-  return text.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
-    const bytes = Buffer.from(escapes.replaceAll('%', ''), 'hex');
-    return isUtf8(bytes) ? bytes.toString() : readWindows1252(bytes);
-  });
+  return text.replace(/(?:%[\da-f]{2})+/gi, (escapes) =>
+    displayPath(pathFromBytes(Buffer.from(escapes.replaceAll('%', ''), 'hex'))),
+  );
 }
 
 /** The path in a URL, without the scheme. "///home/ann", "//localhost/home/ann" and "/home/ann" are the same path.

@@ -3,8 +3,8 @@
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
+import { readText } from '../../../../lib/text/decode.ts';
 import { Entries, type Listing, type PlaylistEntry } from './entries.ts';
-import { textOf } from './file-text.ts';
 import { readM3u } from './m3u.ts';
 import { readPls } from './pls.ts';
 import { readWpl } from './wpl.ts';
@@ -49,7 +49,7 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
   if (bytes.byteLength > PLAYLIST_FILE_BYTES_MAX)
     throw new PeerError('TOO_LARGE', `${file} is too large for a playlist`);
 
-  const text = textOf(bytes);
+  const text = readText(bytes);
   if (text.trim() === '') throw new PeerError('BAD_USAGE', `${file} is empty`);
 
   const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];

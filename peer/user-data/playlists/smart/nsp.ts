@@ -8,7 +8,7 @@
 // - Playlists are named by their names or files, since Navidrome's ids mean nothing here.
 import { messageOf } from '../../../../lib/errors.ts';
 import { NSP_BYTES_MAX, NSP_DEPTH_MAX } from '../../../../lib/limits.ts';
-import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
+import { isUnicode, readUnicode } from '../../../../lib/text/unicode.ts';
 import { type FieldName, fieldOf } from './fields.ts';
 import { OPEN_END, OPERATORS, OURS, navidromeNameOf } from './navidrome-names.ts';
 import { decodeCondition, decodeRules, type Group, quoted, refuse, type Rule, type Rules } from './rules.ts';
@@ -36,8 +36,9 @@ type Fields = Readonly<Record<string, unknown>>;
  *  @throws PeerError BAD_USAGE that lists all unknown fields, or says what else is wrong */
 export function readNsp(bytes: Uint8Array): SmartFile {
   if (bytes.byteLength > NSP_BYTES_MAX) refuse(`a smart playlist file can be at most ${NSP_BYTES_MAX / 1024} KiB`);
+  if (!isUnicode(bytes)) refuse('a smart playlist file must be saved as UTF-8');
 
-  const file = fieldsOf(parseJson(readPlainText(bytes)), 'a smart playlist');
+  const file = fieldsOf(parseJson(readUnicode(bytes)), 'a smart playlist');
   const { all, any, name, comment, offset } = file;
   if (all !== undefined && any !== undefined)
     refuse('all and any cannot both be at the top level; nest one inside the other');

@@ -2,12 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { readText } from '../../../../lib/text/decode.ts';
 import { bufferSource } from '../../../../storage/scanner/byte-source.ts';
 import { id3Lyrics } from '../../../../storage/scanner/tags/id3-lyrics.ts';
 import { readId3v2 } from '../../../../storage/scanner/tags/id3v2.ts';
 import { type Lyrics, parseLyrics } from '../../../../storage/scanner/tags/lyrics.ts';
 import { parseTags } from '../../../../storage/scanner/tags/parse-tags.ts';
-import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
 import { lyricsInTags } from '../../../../storage/scanner/tags/tag-lyrics.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac, mp3 } from '../../../fixtures/audio.ts';
@@ -62,14 +62,14 @@ t.test('a text is read in whatever encoding it was saved', async (t) => {
     cyrillic,
   })) {
     t.strictSame(
-      shown(parseLyrics(readPlainText(bytes))),
+      shown(parseLyrics(readText(bytes))),
       ['1000 Ночной трамвай едет домой', '4000 Письмо самому себе'],
       name,
     );
   }
-  const damaged = Buffer.concat([Buffer.from('Größer, müde, schläft '), Buffer.from([0xe9])]);
-  t.equal(readPlainText(damaged), 'Größer, müde, schläft \ufffd', 'one damaged byte spoils no other');
-  t.equal(readPlainText(Buffer.from('plain', 'utf16le')), 'plain', 'also without a mark at its start');
+  const damaged = Buffer.concat([Buffer.from('Größer, müde\nCaf'), Buffer.from([0xe9])]);
+  t.equal(readText(damaged), 'Größer, müde\nCafé', 'a line that is not UTF-8 spoils no other');
+  t.equal(readText(Buffer.from('plain', 'utf16le')), 'plain', 'also without a mark at its start');
 });
 
 const sylt = (parts: readonly (readonly [text: string, startMs: number])[], kind = 1): Buffer =>
@@ -130,7 +130,7 @@ async function lyricsInFile(container: 'mp3' | 'flac', bytes: Buffer): Promise<L
   const source = bufferSource(bytes);
   const id3v2 = readId3v2(source);
   const layout = { container, payload: { start: id3v2?.bytes ?? 0, end: bytes.length } };
-  const options = { start: layout.payload.start, id3v2, decode: readPlainText };
+  const options = { start: layout.payload.start, id3v2, decode: readText };
   return lyricsInTags(await parseTags({ source, layout, stream: undefined }, options), id3v2);
 }
 

@@ -174,12 +174,12 @@ t.test('the facts of a folder hold until a file comes to it or leaves it', async
 });
 
 t.test('the code page is that of the album, whatever else lies in the folder', async (t) => {
-  // ГОРОД ПОСЛЕ ДОЖДЯ, ПИСЬМО САМОМУ СЕБЕ and НОЧНОЙ ТРАМВАЙ in KOI8, of which one alone may be anything; 雨停之后的城市 and 把信寄给明年的自己 in GBK
+  // Город после дождя, Письмо самому себе and Ночной трамвай in KOI8; 雨停之后的城市 and 把信寄给明年的自己 in GBK
   const albums = {
     Russian: [
-      'e7eff2efe420f0eff3ece520e4eff6e4f1',
-      'f0e9f3f8edef20f3e1edefedf520f3e5e2e5',
-      'eeeffeeeefea20f4f2e1edf7e1ea',
+      'e7cfd2cfc420d0cfd3ccc520c4cfd6c4d1',
+      'f0c9d3d8cdcf20d3c1cdcfcdd520d3c5c2c5',
+      'eecfdececfca20d4d2c1cdd7c1ca',
     ],
     Chinese: ['d3eacda3d6aebaf3b5c4b3c7cad0', 'b0d1d0c5bcc4b8f8c3f7c4eab5c4d7d4bcba'],
   };
@@ -204,9 +204,9 @@ t.test('the code page is that of the album, whatever else lies in the folder', a
   const titles: string[] = [];
   for (const { path } of files) titles.push((await scanFile(path, { surroundings })).description.tags.title);
   t.strictSame(titles, [
-    'ГОРОД ПОСЛЕ ДОЖДЯ',
-    'ПИСЬМО САМОМУ СЕБЕ',
-    'НОЧНОЙ ТРАМВАЙ',
+    'Город после дождя',
+    'Письмо самому себе',
+    'Ночной трамвай',
     '雨停之后的城市',
     '把信寄给明年的自己',
   ]);

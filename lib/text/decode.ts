@@ -1,0 +1,219 @@
+// Turns bytes into text. Text that declares its encoding or is valid UTF-8 is read as that. For the rest, jschardet
+// picks one code page for the whole album, file or archive, and iconv-lite converts it.
+import { isUtf8 } from 'node:buffer';
+import { createRequire } from 'node:module';
+import { CODE_PAGES, type CodePage, codePageNamed, DOS_PAGES } from './code-pages.ts';
+import { isUnicode, readUnicode } from './unicode.ts';
+
+// The libraries take about 70 MB, so they stay outside the bundle and are loaded by the first text that needs them.
+const load = createRequire(import.meta.url);
+const iconv = (): typeof import('iconv-lite') => load('iconv-lite');
+const jschardet = (): typeof import('jschardet') => load('jschardet');
+
+type Page = CodePage | (typeof DOS_PAGES)[number];
+
+export type Decode = (bytes: Uint8Array) => string;
+
+/** What an earlier scan made of the same texts, or of others from the same album. */
+export interface EarlierReading {
+  readonly text: string;
+  /** The `--tag-encoding` of that scan. */
+  readonly named: CodePage | undefined;
+}
+
+export interface DecodeHints {
+  /** The code page that the user chose for ambiguous text. */
+  readonly named?: CodePage | undefined;
+  readonly earlier?: EarlierReading | undefined;
+}
+
+/** jschardet's names for the pages that it calls differently, or knows only as part of a larger one. */
+const DETECTOR_NAMES: Partial<Record<Page, string>> = {
+  macintosh: 'mac-roman',
+  ibm866: 'cp866',
+  gbk: 'gb18030',
+  big5: 'big5hkscs',
+  shift_jis: 'cp932',
+  'euc-kr': 'cp949',
+};
+
+/** Added to jschardet's confidence. Without it, one accent among English words would often pass for another page. */
+const HEAD_STARTS: Partial<Record<Page, number>> = { 'windows-1252': 0.035, macintosh: 0.02 };
+/** The same for the names in a ZIP, where the western pages are those of DOS. */
+const DOS_HEAD_STARTS: Partial<Record<Page, number>> = { cp437: 0.025, cp850: 0.025, 'windows-1252': 0.025 };
+/** Enough for the user's page to win a doubtful case, but not against a whole album in another script. */
+const NAMED_HEAD_START = 0.3;
+
+/** A word or two in these pages is often valid UTF-8 by chance. */
+const DOUBLE_BYTE_PAGES: readonly Page[] = ['gbk', 'big5', 'shift_jis', 'euc-kr'];
+
+/** The single-byte pages of alphabets other than Latin. */
+const OTHER_ALPHABETS = /^(?:windows-(?:125[1356]|874)|koi8-u|ibm866|cp(?:737|862|720))$/;
+
+/** The ’ of Windows' code pages, and their dashes between spaces, which Mac Roman would read as the letters ñ and ó. */
+const APOSTROPHE = '\x92';
+const DASHES = / [\x96\x97] /g;
+
+/** A value without the syntax around it. No code page uses these separators inside a character. */
+const FIELD = /[^\0-\x1f",/:;<=>]+/g;
+const NOT_ASCII = /[^\0-\x7f]/;
+/** About 16 kB of text, which is as much as jschardet scores. */
+const SAMPLE_FIELDS_MAX = 500;
+/** Longer than any title. Only this much of a field is looked for in the earlier text. */
+const COMPARED_CHARACTERS_MAX = 100;
+
+/** Bytes are searched as strings that have one character for each of them. */
+const rawOf = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
+const bytesOf = (raw: string): Buffer => Buffer.from(raw, 'latin1');
+const isUtf8Field = (raw: string): boolean => isUtf8(bytesOf(raw));
+
+/** ID3v1 cuts its texts at 30 bytes, so half a character at the end is dropped. */
+const convert = (raw: string, page: Page): string =>
+  page === 'utf-8'
+    ? bytesOf(raw).toString()
+    : iconv()
+        .decode(bytesOf(raw), page)
+        .replace(/\ufffd$/, '');
+
+/** The first distinct fields that aren't ASCII. */
+function sampleOf(texts: readonly Uint8Array[]): string[] {
+  const fields = new Set<string>();
+  for (const text of texts) {
+    for (const [field] of rawOf(text).matchAll(FIELD)) {
+      if (NOT_ASCII.test(field)) fields.add(field);
+      if (fields.size === SAMPLE_FIELDS_MAX) return [...fields];
+    }
+  }
+  return [...fields];
+}
+
+/** jschardet rules out Korean if Node can't decode the text, and Node lacks Windows' extra syllables, such as 똠. */
+function withoutExtraSyllables(sample: string): string {
+  const standard = sample.replace(/[\x80-\xff]./g, (pair) => (/^[\xa1-\xfe]{2}$/.test(pair) ? pair : ''));
+  const hasFew = sample.length - standard.length <= standard.replace(/[\0-\x7f]/g, '').length;
+  return hasFew && !convert(sample, 'euc-kr').includes('\ufffd') ? standard : sample;
+}
+
+/** @param pages the first is the choice when in doubt */
+function detect(fields: readonly string[], pages: readonly Page[], named: CodePage | undefined): Page {
+  const [usual = 'windows-1252'] = pages;
+  const sample = `${fields.join('\n')}\n`;
+  if (pages.every((page) => convert(sample, page) === convert(sample, usual))) return usual;
+
+  const byName = new Map(pages.map((page) => [DETECTOR_NAMES[page] ?? page.replace('windows-', 'cp'), page]));
+  const results = jschardet().chardet.detectAll(bytesOf(withoutExtraSyllables(sample.replace(DASHES, ' - '))), {
+    includeEncodings: byName.keys(),
+    noMatchEncoding: byName.keys().next().value as string,
+    ignoreThreshold: true,
+    compatNames: false,
+  });
+  const confidences = new Map(results.map(({ encoding, confidence }) => [byName.get(encoding ?? ''), confidence]));
+
+  const headStarts = usual === 'cp437' ? DOS_HEAD_STARTS : HEAD_STARTS;
+  const western = confidences.get('windows-1252') ?? 0;
+  // jschardet takes the è and à of Italian for the Russian words и and а, although no other letter is Cyrillic.
+  const hasOnlyAccents = !/[\x80-\xff]{2}/.test(sample.replaceAll(APOSTROPHE, '')) && /[a-z]/i.test(sample);
+
+  const scoreOf = (page: Page): number => {
+    const confidence = confidences.get(page) ?? -Infinity;
+    if (hasOnlyAccents && OTHER_ALPHABETS.test(page)) return -Infinity;
+
+    // The user's page doesn't override clearly western text. Latin pages share most letters, so they get more room.
+    const isLatin = !OTHER_ALPHABETS.test(page) && !DOUBLE_BYTE_PAGES.includes(page);
+    const isPreferred = page === named && confidence >= (isLatin ? western / 3 : western);
+    return confidence + (isPreferred ? NAMED_HEAD_START : (headStarts[page] ?? 0));
+  };
+  return pages.reduce((best, page) => (scoreOf(page) > scoreOf(best) ? page : best));
+}
+
+/** Whether this reading of a field is in the earlier text. ASCII words at its ends may be syntax, and don't count. */
+function isInEarlier(reading: string, { text }: EarlierReading): boolean {
+  const start = reading.slice(0, COMPARED_CHARACTERS_MAX).normalize();
+  const words = /[a-z]*[^\0-\x7f](?:.*[^\0-\x7f])?[a-z]*/i.exec(start)?.[0].trim();
+  return words !== undefined && words !== '' && text.includes(words);
+}
+
+/** The pages that give the most of the earlier text: all of them, if none gives any. */
+function pagesThatGave(earlier: EarlierReading, fields: readonly string[]): Page[] {
+  const counts = CODE_PAGES.map((page) => fields.filter((field) => isInEarlier(convert(field, page), earlier)).length);
+  return CODE_PAGES.filter((_, i) => counts[i] === Math.max(...counts));
+}
+
+interface Choice {
+  readonly page: Page;
+  /** Set unless a change of `--tag-encoding` has overruled it. */
+  readonly earlier?: EarlierReading | undefined;
+}
+
+/** Names that were stored stay as they are, whatever the detector would say. Only `--tag-encoding` changes them. */
+function choose(fields: readonly string[], { named, earlier }: DecodeHints, pages: readonly Page[]): Choice {
+  if (earlier === undefined) return { page: detect(fields, pages, named) };
+
+  const gave = pagesThatGave(earlier, fields);
+  if (earlier.named === named) return { page: detect(fields, gave, named), earlier };
+
+  // A page that was used only because the user had named it has no claim any more.
+  const wasNamed = earlier.named !== undefined && gave.includes(earlier.named);
+  const candidates = pages.filter((page) => wasNamed || page === named || gave.includes(page));
+  const page = detect(fields, candidates, named);
+  return { page, earlier: !wasNamed && gave.includes(page) ? earlier : undefined };
+}
+
+/**
+ * Makes a decoder for texts that belong together, such as the tags of an album. It never throws.
+ * @param texts those from which the code page is detected, once
+ */
+export function decoderFor(
+  texts: readonly Uint8Array[],
+  hints: DecodeHints = {},
+  pages: readonly Page[] = CODE_PAGES,
+): Decode {
+  const sample = sampleOf(texts);
+  const legacy = sample.filter((field) => !isUtf8Field(field));
+  const isMostlyUtf8 = 2 * legacy.length < sample.length;
+  let choice: Choice | undefined;
+
+  const decodeField = (field: string): string => {
+    if (!NOT_ASCII.test(field)) return field;
+    const asUtf8 = isUtf8Field(field) ? convert(field, 'utf-8') : undefined;
+    if (asUtf8 && isMostlyUtf8 && (hints.earlier === undefined || isInEarlier(asUtf8, hints.earlier))) return asUtf8;
+
+    const { page, earlier } = (choice ??= choose(legacy, hints, pages));
+    const text = asUtf8 && (isMostlyUtf8 || !DOUBLE_BYTE_PAGES.includes(page)) ? asUtf8 : convert(field, page);
+    if (earlier === undefined || isInEarlier(text, earlier)) return text;
+
+    // Releases up to 0.9 could read one text of an album in another page than the rest.
+    const others = (['utf-8', ...CODE_PAGES] as const).map((other) => convert(field, other));
+    return others.find((other) => isInEarlier(other, earlier)) ?? text;
+  };
+  return (bytes) =>
+    rawOf(bytes)
+      .replace(/^\xef\xbb\xbf/, '')
+      .replace(FIELD, decodeField);
+}
+
+/** `#EXTENC: windows-1251` in M3U, `<?xml version="1.0" encoding="windows-1251"?>` in XML. */
+const DECLARATION = /^\s*#EXTENC\s*:\s*([\w-]+)|^\s*<\?xml[^>]*\sencoding\s*=\s*["']([\w-]+)/im;
+const DECLARATION_BYTES_MAX = 1_024;
+
+/** Makes a decoder for a file that isn't Unicode. @param pieces the start of the file, and any later parts */
+export function fileDecoderFor(pieces: readonly Uint8Array[], hints?: DecodeHints): Decode {
+  const head = rawOf(pieces[0]?.subarray(0, DECLARATION_BYTES_MAX) ?? new Uint8Array());
+  const [, inM3u, inXml] = DECLARATION.exec(head) ?? [];
+  const name = inM3u ?? inXml ?? '';
+  const declared = codePageNamed(name) ?? name;
+
+  // The file isn't Unicode, even if it says so.
+  if (/^(?:$|utf|ucs|(?:us-?)?ascii)/i.test(declared) || !iconv().encodingExists(declared))
+    return decoderFor(pieces, hints);
+  return (bytes) => iconv().decode(bytes, declared);
+}
+
+/** Reads a whole file, or a text that stands alone. Never throws. */
+export const readText = (bytes: Uint8Array, hints?: DecodeHints): string =>
+  isUnicode(bytes) ? readUnicode(bytes) : fileDecoderFor([bytes], hints)(bytes);
+
+/** Reads the paths in one ZIP that declare no encoding. macOS writes UTF-8 without saying so. */
+export const readZipPaths = (paths: readonly Uint8Array[]): string[] =>
+  paths.map(decoderFor(paths, {}, [...DOS_PAGES, ...CODE_PAGES.filter((page) => page !== 'macintosh')]));

@@ -21,10 +21,12 @@ import {
 import type { SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
+import { isUnknownRequest } from '../lib/api/unknown-request.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
 import { redirectAdvice } from '../lib/system/command.ts';
 import { systemClock } from '../lib/time.ts';
 import { type Running, RUNNING_FILE, STARTING_FILE } from '../peer/core/running.ts';
+import { isOutdated } from '../peer/transport/stream/program-version.ts';
 import { isAlive } from './is-alive.ts';
 import { printable } from './output/text.ts';
 import { program, withFullCommand } from './program.ts';
@@ -77,16 +79,17 @@ export class Client {
   }
 
   /** The peer of this data folder.
-   *  @throws PeerError NO_PEER, TIMED_OUT */
-  static async local(dataFolder: string): Promise<Client> {
-    const client = await Client.#running(dataFolder);
+   *  @param anyVersion whether to accept one that is too old for most commands, for example to stop it after an update
+   *  @throws PeerError NO_PEER, TIMED_OUT, UNSUPPORTED */
+  static async local(dataFolder: string, { anyVersion = false } = {}): Promise<Client> {
+    const client = await Client.#running(dataFolder, { anyVersion });
     if (client) return client;
     await failIfStarting(dataFolder);
     throw new PeerError('NO_PEER', `not running on this computer; start it with: ${program} start`);
   }
 
   /** The peer of this data folder, else another one on the LAN, which is named on stderr: good enough to search and to listen.
-   *  @throws PeerError NO_PEER, TIMED_OUT */
+   *  @throws PeerError NO_PEER, TIMED_OUT, UNSUPPORTED */
   static async any(dataFolder: string, browse: Browse = () => browseOnce(BROWSE_MS)): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
@@ -103,17 +106,38 @@ export class Client {
     );
   }
 
-  static async #running(dataFolder: string): Promise<Client | undefined> {
+  static async #running(dataFolder: string, { anyVersion = false } = {}): Promise<Client | undefined> {
     const running = await readRunning(dataFolder).catch(() => undefined);
     if (!running) return undefined;
-    const { http, pid, token } = running;
+    const { http, pid, token, version } = running;
     const client = new Client(http, { authorization: `Bearer ${token}` });
     for (const timeoutMs of [ANSWER_MS, BUSY_MS]) {
       const health = await client.#health(timeoutMs);
+      if (health === 'ok' && !anyVersion) await client.#failIfOutdated(version);
       if (health === 'ok') return client;
       if (health === 'absent' || !(await isAlive(pid))) return undefined;
     }
     throw new PeerError('TIMED_OUT', `running as process ${pid}, but not responding; try again in a moment`);
+  }
+
+  /** An update leaves the old program running, which could misread a request or omit fields from its answer. */
+  async #failIfOutdated(noted: string | undefined): Promise<void> {
+    // If the status fails, the command's own request reports why.
+    const version =
+      noted ??
+      (await this.status().then(
+        ({ peer }) => peer.version ?? '0',
+        () => undefined,
+      ));
+    if (version !== undefined && isOutdated(version)) throw this.#needsUpdate();
+  }
+
+  #needsUpdate(): PeerError {
+    const message =
+      this.#remoteName === undefined
+        ? 'an older version is still running on this computer; restart spotify-peer to finish the update'
+        : `${this.#remoteName} runs an older version that can't do this; update spotify-peer there`;
+    return new PeerError('UNSUPPORTED', message);
   }
 
   async #health(timeoutMs: number): Promise<'ok' | 'silent' | 'absent'> {
@@ -234,6 +258,7 @@ export class Client {
     }
     if (answer.statusCode === 200) return answer;
     const { error } = (await json(answer).catch(() => ({}))) as { error?: { code?: ErrorCode; message?: string } };
+    if (error && isUnknownRequest(error)) throw this.#needsUpdate();
     if (error?.code === 'FORBIDDEN' && !this.#login) {
       throw new PeerError(
         'FORBIDDEN',

@@ -109,6 +109,7 @@ async function contactLocalPeer(folder: string, { isForReport }: { isForReport: 
   let busyNotice: string | undefined;
   const client = await Client.local(folder).catch((error: unknown) => {
     if (codeOf(error) === 'TIMED_OUT') busyNotice = `spotify-peer is ${messageOf(error)}.`;
+    if (codeOf(error) === 'UNSUPPORTED') busyNotice = `Warning: ${messageOf(error)}.`;
     return undefined;
   });
 
@@ -127,7 +128,7 @@ async function recheckStaleWarning({ client, status }: LocalPeer, findings: Exam
   if (!warning || findings.some(({ id }) => id === warning.id)) return;
 
   showProgress('Checking again from the running spotify-peer...');
-  // An older release lacks this route, and the findings must be shown anyway.
+  // The findings must be shown even if this fails.
   await client?.api('POST /api/diagnostics/network').catch(() => undefined);
   showProgress('');
 }

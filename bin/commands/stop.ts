@@ -18,7 +18,7 @@ const POLL_MS: Millis = 50;
 async function reach(data: string, pid: number): Promise<Client | undefined> {
   for (const deadline = performance.now() + ANSWER_WAIT_MS; performance.now() < deadline; await sleep(POLL_MS)) {
     try {
-      const client = await Client.local(data);
+      const client = await Client.local(data, { anyVersion: true });
       // After a crash, the peer of another data folder may have taken the port. That one refuses our token.
       await client.api('GET /api/files');
       return client;
@@ -39,7 +39,7 @@ export async function stopPeer(data: string): Promise<boolean> {
   if (!pid || !client) return false;
   await client.api('POST /api/stop').catch((error: unknown) => {
     // Releases before 0.3 have no such route.
-    if (codeOf(error) !== 'NOT_FOUND') throw error;
+    if (codeOf(error) !== 'UNSUPPORTED') throw error;
     process.kill(pid, 'SIGTERM');
   });
   for (const deadline = performance.now() + EXIT_WAIT_MS; await isAlive(pid); await sleep(POLL_MS))

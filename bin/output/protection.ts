@@ -9,7 +9,6 @@ import { plural, printable } from './text.ts';
 export const offlineText = ({ id, name, seenAtMs }: ProtectionJson['offline'][number]): string =>
   `${printable(name) || shortId(id)}, which is offline (last seen ${dateOf(seenAtMs)})`;
 
-/** Empty for a running peer that is older than this command. */
 export function protectionLines(report: Report, colors?: Colors): string[] {
   const { status, problems, headline } = report;
   const protection = status.copies?.protection;

@@ -105,17 +105,14 @@ export function restoredText(restore: RestoreJson): string {
   return [...lines, ...problemLines(problems)].join('\n');
 }
 
-/** After an upgrade, the running peer may still be release 0.3, which sends only these fields. */
-type Merged = Pick<MergedJson, 'createdAtMs' | 'added' | 'unknownSongs' | 'exposed'> & Partial<MergedJson>;
-
-function skippedLines({ skipped }: Merged): string[] {
+function skippedLines({ skipped }: MergedJson): string[] {
   const lines = SKIP_REASONS.flatMap((reason) =>
-    skipped?.[reason] ? `  ${RESTORE_SKIPS[reason]}: ${skipped[reason].toLocaleString('en')}` : [],
+    skipped[reason] ? `  ${RESTORE_SKIPS[reason]}: ${skipped[reason].toLocaleString('en')}` : [],
   );
   return lines.length > 0 ? ['Skipped:', ...lines] : [];
 }
 
-function peopleLines({ people = [], privateAccounts = [] }: Merged): string[] {
+function peopleLines({ people, privateAccounts }: MergedJson): string[] {
   const lines = people.flatMap(({ name, profile }) =>
     name === profile ? [] : `${name}'s data is under the name ${profile}.`,
   );
@@ -129,7 +126,7 @@ export const restoreQuestion = ({ question, privateAccounts }: MergedJson): stri
     ? 'This backup has private playlists or listening, which everyone can see until you make the house private. Restore it anyway?'
     : `These people will get the private data saved under their names: ${printable(privateAccounts.join(', '))}. Are they the same people?`;
 
-export function mergedText(merged: Merged): string {
+export function mergedText(merged: MergedJson): string {
   const { createdAtMs, added, addedOther, hadEverything, unknownSongs, exposed, incompleteStations = [] } = merged;
   const counts = RESTORE_COUNTS.flatMap(({ name, one, many }) =>
     added[name] > 0 ? plural(added[name], one, many) : [],

@@ -139,7 +139,7 @@ function namesThatFit(names: readonly string[], columns: number): string {
 function serviceText({ healthy, why, running, runsIn }: Partial<RoleJson>, isTerminal: boolean): string {
   if (!isTerminal && (healthy || why)) return why ?? 'healthy';
   if (!healthy) return healthy === null ? '-' : 'unhealthy';
-  if (running === undefined) return 'unknown (older release)';
+  if (running === undefined) return 'healthy';
   return running ? `running (${runsIn})` : `idle (no ${runsIn})`;
 }
 
@@ -219,8 +219,7 @@ export function statusText(
   const behind = members.filter(({ state, apart, inSync }) => state === 'alive' && apart == null && !inSync).map(({ id }) => nameOf(id));
   const lines = [
     shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
-    // After an upgrade, this command may be newer than the running peer.
-    shown('version', printable(peer.version ?? '0.3 or older')),
+    shown('version', printable(peer.version ?? 'unknown')),
     ...titled('', ...problems('computer')),
     shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : modeText(status)}`),
     ...titled('', ...problems('house')),

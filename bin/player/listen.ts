@@ -1,7 +1,6 @@
 // Plays songs for a person in the terminal, in order or shuffled. It skips their hidden songs, and records their plays.
-import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { codeOf, PeerError } from '../../lib/errors.ts';
+import { PeerError } from '../../lib/errors.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';
 import { allowedVersions } from '../../lib/playback/allowed-versions.ts';
 import { songsToShuffle } from '../../lib/playback/hidden-in-shuffle.ts';
@@ -46,7 +45,7 @@ export async function heardSongs(
   songs: readonly SongJson[],
   { profile, shuffle, source }: Pick<ListenOptions, 'profile' | 'shuffle' | 'source'>,
 ): Promise<readonly SongJson[]> {
-  const { songs: ids, notShuffled, explicitOff } = await hiddenSongs(client, profile);
+  const { songs: ids, notShuffled, explicitOff } = await client.api('GET /api/hidden', { query: { profile } });
   const hidden = new Set(ids);
   const leftOut = new Set(shuffle ? notShuffled : []);
   const playable = songs.filter(({ id }) => !hidden.has(id));
@@ -84,14 +83,4 @@ async function withoutExplicit(client: Client, songs: readonly SongJson[], profi
   if (allowed.length < songs.length)
     process.stderr.write(`Skipping ${plural(songs.length - allowed.length, 'explicit song')}\n`);
   return allowed;
-}
-
-async function hiddenSongs(client: Client, profile: string): Promise<Omit<HiddenJson, 'hidden'>> {
-  try {
-    return await client.api('GET /api/hidden', { query: { profile } });
-  } catch (error) {
-    // Release 0.1 can't hide songs.
-    if (codeOf(error) === 'NOT_FOUND') return { songs: [] };
-    throw error;
-  }
 }

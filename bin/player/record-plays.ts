@@ -35,7 +35,7 @@ export class PlayRecorder {
     );
   }
 
-  /** Reports what this person is playing, for others to see. Errors are ignored, as release 0.1 lacks the route. */
+  /** Reports what this person is playing, for others to see. Errors are ignored, so that the music plays on. */
   tell(song: string, state: 'playing' | 'stopped'): void {
     const answer = this.#client.api('POST /api/playing', {
       body: { player: this.#player, profile: this.#profile, song, state, positionMs: 0 },

@@ -17,7 +17,7 @@ export async function waitForSound(
 ): Promise<'audible' | 'muted' | 'unconfirmed'> {
   let wasPlaying = false;
   while (device.type === 'speaker' && !signal.aborted) {
-    // Release 0.6 and earlier lack this route, but still report problems.
+    // A speaker that doesn't answer in time may still report a problem.
     const { sound } = await client
       .api('GET /api/devices/:id/sound', { params: { id: device.id }, signal })
       .catch(() => ({ sound: 'silent' }) as const);

@@ -21,7 +21,7 @@ export interface Starting {
  *  @throws PeerError TIMED_OUT if it is running but doesn't respond */
 export async function runningPeer(data: string): Promise<Client | undefined> {
   try {
-    const client = await Client.local(data);
+    const client = await Client.local(data, { anyVersion: true });
     // After a crash, another user's peer may have taken the port. That one refuses our token.
     await client.api('GET /api/files');
     return client;

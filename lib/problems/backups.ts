@@ -8,7 +8,7 @@ import { type Detected, type DiskProblemKind, named } from './kinds.ts';
 function* obstaclesOf(disk: DiskJson, hasUnsafeSongs: boolean): Iterable<DiskProblemKind> {
   const { state } = disk;
   const isShared = Boolean(disk.sharedBy?.length);
-  if (isShared) yield disk.cannotPause ? 'disk-cannot-pause' : 'disk-shared';
+  if (isShared) yield 'disk-shared';
   else if (disk.mayBeSeparate) yield 'disk-unconfirmed';
   else if (disk.isSameDisk) yield 'disk-not-separate';
   if (state === 'full' || state === 'unrecognised' || state === 'overdue') yield `disk-${state}`;

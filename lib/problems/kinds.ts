@@ -35,7 +35,6 @@ export const KINDS = {
   'trash-at-risk': ['warning', 'open-trash'],
   'offline-songs': ['warning', 'show-songs'],
   'disk-holds-deleted': ['warning', 'open-trash'],
-  'disk-cannot-pause': ['warning', 'advice'],
   'disk-shared': ['warning', 'advice'],
   'disk-full': ['warning', 'add-disk'],
   'disk-unrecognised': ['warning', 'add-disk'],

@@ -1,5 +1,4 @@
-// Decides what needs attention, for the `status` command and the web app's House page and banner. Older peers omit many
-// fields of the status.
+// Decides what needs attention, for the `status` command and the web app's House page and banner.
 import type { RestoreDisksJson } from '../api/restore-offers.ts';
 import type { StatusJson } from '../api/status.ts';
 import { backupProblems } from './backups.ts';

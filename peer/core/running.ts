@@ -5,6 +5,8 @@ export const STARTING_FILE = 'starting.pid';
 
 export interface Running {
   readonly pid: number;
+  /** Missing up to release 0.9. */
+  readonly version?: string;
   /** An address that works from this machine. */
   readonly http: string;
   /** Multicast address and port of the groups. Missing in the first version. */

@@ -74,11 +74,10 @@ t.test('a place reaches the house after a commute, unless a later one is there',
   await play(SALT.name, 'Low Tide');
   await listenAtHome('Ben', 'Part 30');
 
-  // Release 0.8 has no route for places.
   await phone.page.route('**/api/bookmarks', (route) => route.fulfill({ status: 404, json: {} }));
   phone.link.set('pass');
   await eventually(async () => (await call('queues'))[0].song.title, 'Low Tide');
-  t.ok(await hasUnsentPlaces(), 'the places wait for a newer computer, and the queue returns without them');
+  t.ok(await hasUnsentPlaces(), 'the places wait until a computer takes them, and the queue returns without them');
 
   await pause();
   await leave();

@@ -58,7 +58,7 @@ function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
   for (const [id, count] of playlistChanges) if (id === (playlist ?? id)) count.value += 1;
 }
 
-/** @param listed older computers don't say what has changed, so the default is everything */
+/** @param listed what has changed; by default, everything */
 export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TOPICS.map((kind) => ({ kind }))): void {
   batch(() => {
     changes.userData.value += 1;

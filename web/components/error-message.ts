@@ -1,5 +1,5 @@
 // Turns an error into a sentence for the user.
-import { ApiError, isNotDownloaded } from '../api/client.ts';
+import { ApiError, isNotDownloaded, NeedsUpdateError } from '../api/client.ts';
 import { NoResponseError, OwnComputerOfflineError } from '../api/machines.ts';
 import { status } from '../api/status.ts';
 import { common } from '../locales/texts.ts';
@@ -14,6 +14,7 @@ export class ExplainedError extends Error {}
 export function errorMessage(error: unknown): string {
   if (error instanceof ExplainedError) return error.message;
   if (isNotDownloaded(error)) return common.notDownloadedMore;
+  if (error instanceof NeedsUpdateError) return common.needsUpdate(error.computer);
   if (error instanceof ApiError)
     return errorText(error, RELAYED.has(error.code) ? undefined : status.peek()?.peer.name);
   if (error instanceof OwnComputerOfflineError) return common.ownComputerOffline;

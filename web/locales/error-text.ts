@@ -24,7 +24,7 @@ export type CodedError = ErrorJson['error'];
 
 /** @param computer the name of the computer that wrote the message, if it is known */
 export function errorText({ code, message, reason, values = {} }: CodedError, computer?: string): string {
-  // An older computer sends no reason, and a newer one may send an unknown one.
+  // A newer computer may send a reason that this page doesn't know.
   const text = Object.entries(reasonTexts).find(([known]) => known === reason)?.[1];
   if (text !== undefined) return typeof text === 'string' ? text : text(values as never);
   const general = (errors as ByCode)[code] ?? errors.INTERNAL;

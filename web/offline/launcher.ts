@@ -28,7 +28,7 @@ async function tagsAt(url: string): Promise<readonly string[] | undefined> {
 
 /** @returns the app's address on that computer. Throws if it doesn't answer, or belongs to another network. */
 async function otherComputer(url: string): Promise<string> {
-  // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
+  // A computer that can't open its library has no tags, but only answers pages from its own network's addresses.
   if ((await tagsAt(url))?.some((tag) => launch?.networkTags.includes(tag)) === false)
     throw new Error('another network');
   return `${url}/?${ONLINE}#${new URLSearchParams(launch?.listener ? { listener: launch.listener } : {})}`;

@@ -66,10 +66,8 @@ export async function resume(options: ControlOptions): Promise<void> {
 }
 
 export async function next(options: ControlOptions): Promise<void> {
-  await change(options, async (queue, client) => {
-    // Release 0.2 doesn't report the length.
-    const length = queue.length ?? (await client.api('GET /api/queues/:person/:id', { params: queue })).songs.length;
-    if (queue.index + 1 < length) return { index: queue.index + 1, playing: true };
+  await change(options, (queue) => {
+    if (queue.index + 1 < queue.length) return { index: queue.index + 1, playing: true };
     if (queue.repeat === 'off') throw new PeerError('NOT_FOUND', 'there is no next song in the queue');
     return { index: 0, playing: true };
   });

@@ -12,8 +12,7 @@ import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 
-/** Lists the songs in the trash that match `words`. The search runs in this process, because after an upgrade the
- *  running peer may still be a release that can't search its trash.
+/** Lists the songs in the trash that match `words`.
  *  @throws PeerError NOT_FOUND if there are words and no song matches them */
 export async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
   const all = await readTrash(client);

@@ -2,7 +2,6 @@
 import type { Route } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { replace } from '../../fixtures/replace.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
@@ -53,19 +52,5 @@ appTest('an open page follows changes', async (t, watch) => {
     // A late change of the catalog may reload the open playlist.
     asked.delete(`/api/playlists/${id}`);
     t.same([...asked], ['/api/stars/ids']);
-  });
-
-  await t.test('an older computer, which names no changes and lists no ids, still refreshes the page', async (t) => {
-    watch.expect(/status of 404.*stars\/ids/);
-    const error = { code: 'NOT_FOUND', message: 'there is nothing here' };
-    await page.route('**/api/stars/ids?*', (route) => route.fulfill({ status: 404, json: { error } }));
-    const emit = core.emit.bind(core);
-    replace(t, core, 'emit', (kind) => emit(kind));
-    await core.people(({ stars }) => stars.star(nora, things.slice(2)));
-    await core.people(({ playlists }) => playlists.rename(id, 'Renamed'));
-    await liked(3);
-    await listed('Renamed');
-    await page.getByRole('heading', { name: 'Renamed' }).waitFor();
-    t.ok(asked.has('/api/stars'));
   });
 });

@@ -9,8 +9,8 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
   await peer.core.people(({ accounts }) => accounts.remove(accounts.all()[1]!.id));
   await page.route('**/api/privacy?*', async (route) => {
     const response = await route.fetch();
-    const olderComputers = [{ id: '0'.repeat(32), name: 'attic' }];
-    await route.fulfill({ response, json: { ...(await response.json()), olderComputers } });
+    const openComputers = [{ id: '0'.repeat(32), name: 'attic' }];
+    await route.fulfill({ response, json: { ...(await response.json()), openComputers } });
   });
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const dialog = page.getByRole('dialog');

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import t, { type Test } from 'tap';
+import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { run } from '../../fixtures/command.ts';
 
 interface Peer {
@@ -62,7 +63,7 @@ async function peerOf(t: Test, refusal?: string): Promise<Peer> {
   t.teardown(() => server.close());
   const http = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const data = t.testdir({
-    'running.json': JSON.stringify({ pid: process.pid, http }),
+    'running.json': JSON.stringify({ pid: process.pid, version: OLDEST_RELEASE, http }),
     token: 'x',
     ffplay: '#!/bin/sh\nfor url; do :; done\nexec sleep "${url##*/}"\n',
   });

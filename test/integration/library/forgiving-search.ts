@@ -3,8 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { search } from '../../../bin/resolve/albums.ts';
-import { PeerError } from '../../../lib/errors.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { type Ended, quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
@@ -87,18 +85,8 @@ t.test('search forgives a space or a typo', async (t) => {
     t.equal((await command('hide', '--album', 'salt roads')).code, 0);
   });
 
-  await t.test('the lists that older commands act on are not respelled', async (t) => {
+  await t.test('lists are only respelled on request', async (t) => {
     t.equal((await client.api('GET /api/albums', { query: { q: 'saltroads' } })).total, 0);
     t.equal((await client.api('GET /api/artists', { query: { q: 'marisol quai' } })).total, 0);
-  });
-
-  await t.test('a peer that cannot respell is asked for the name as typed', async (t) => {
-    const older = {
-      api: async (route: 'GET /api/albums', input: { readonly query: object }) => {
-        if ('respell' in (input?.query ?? {})) throw new PeerError('BAD_USAGE', 'unknown parameter respell');
-        return client.api(route, input);
-      },
-    } as unknown as Client;
-    t.same(namesOf((await search(older, 'albums', { q: 'salt' }, 10)).items), ['Salt Roads']);
   });
 });

@@ -68,8 +68,3 @@ t.test('two homes with one computer each are offered a disk and an off-site back
     t.match(output, /0 of 7 songs safe.*To add a backup disk.*cottage.*storage --offsite/s);
   t.notMatch(outputs({ songs: 7, backupDisks: [] }, { elsewhere })[0], /To add|--offsite/);
 });
-
-t.test('the disk of an older running peer is still reported', async (t) => {
-  for (const output of outputs({ backupDisk: { state: 'unplugged', seenAtMs: MARCH_3, onlyThere: 2 } }))
-    t.match(output, /is unplugged \(last seen 3 Mar 2026\)\.\nThe unplugged disk has the last copies of 2 songs/);
-});

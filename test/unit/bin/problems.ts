@@ -69,7 +69,6 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
     /4 songs again, switch on attic/,
   ],
   'disk-holds-deleted': [disk({ heldSongs: 5 }, 7), /! +It still keeps 5/],
-  'disk-cannot-pause': [disk({ sharedBy: ['attic'], cannotPause: true }), /! +laptop runs release 0.6/],
   'disk-shared': [disk({ state: 'paused', sharedBy: ['attic'], isSameDisk: true }), /! +A music folder on attic/],
   'disk-full': [disk({ state: 'full' }), /!The backup disk is full.*To add a backup disk/s],
   'disk-unrecognised': [disk({ state: 'unrecognised', userData: 'nowhere' }), /!The backup disk is a clone/],

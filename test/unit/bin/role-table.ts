@@ -15,11 +15,11 @@ t.test('running, idle, unknown and unhealthy services fit 80 columns', async (t)
     { width: 80, colors: colorsFor({}) },
   );
   t.strictSame(text.split('\n'), [
-    'ROLE             HOLDER   AGE     SERVICE                  TOKEN',
-    'gateway          kitchen  10 min  running (thread)         12.1a2b3c4d.1',
-    'users            kitchen  10 min  unknown (older release)  12.1a2b3c4d.1',
-    'music            kitchen  10 min  unhealthy                12.1a2b3c4d.1',
-    'recommendations  kitchen  10 min  idle (no process)        12.1a2b3c4d.1',
+    'ROLE             HOLDER   AGE     SERVICE            TOKEN',
+    'gateway          kitchen  10 min  running (thread)   12.1a2b3c4d.1',
+    'users            kitchen  10 min  healthy            12.1a2b3c4d.1',
+    'music            kitchen  10 min  unhealthy          12.1a2b3c4d.1',
+    'recommendations  kitchen  10 min  idle (no process)  12.1a2b3c4d.1',
     '',
     'music: the music service did not respond in time',
     'An idle service starts when it is needed.',

@@ -32,7 +32,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
   });
   /** The time that the device has spent asleep, during which the page's steady clock stood still. */
   let sleptMs = 0;
-  const network = { dropsRenewals: false, overrides: {} };
+  const network = { dropsRenewals: false };
   function queues() {
     clock.now = Date.now();
     return remote.queues();
@@ -52,7 +52,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
       return Response.json({});
     }
     if (!path.endsWith('/entries') || !all[0]) return errorResponse(404, 'NOT_FOUND');
-    return Response.json({ ...(await queuePageJson(library, all[0], { viewer: {} as Viewer })), ...network.overrides });
+    return Response.json(await queuePageJson(library, all[0], { viewer: {} as Viewer }));
   });
   const steadyNow = performance.now;
   performance.now = () => steadyNow() - sleptMs;
@@ -166,17 +166,6 @@ t.test('the speed applies to books only, and is remembered for the next one', as
   await pass(5_000);
   t.equal(place(), 'Monday 10');
   t.equal((await stored()).speed, 2);
-});
-
-t.test("a book doesn't go back when an older computer, which counted at normal speed, takes over", async (t) => {
-  const { web, network, place } = await playing(t, BOOK);
-  web.setSpeed(2);
-  await pass(40_000);
-
-  network.overrides = { speed: undefined, renewedAtMs: undefined, positionMs: 41_000 };
-  web.changes.playing.value += 1;
-  await pass(250);
-  t.same([place(), web.speed.value], ['one 81', 1]);
 });
 
 for (const isInGroup of [false, true]) {

@@ -45,7 +45,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
   const addDisk = (computer: object) => ({ label: 'Add backup disk', computer });
   const connect = { text: /^Connect it/ };
   const switchOn = { text: /^Switch laptop on/ };
-  const shortOf = (suggestedCacheBytes: number | null) => ({
+  const shortOf = (suggestedCacheBytes: number) => ({
     protection: { songs: 7 },
     copies: { toDo: 3, shortfall: { songs: 3, bytes: 5e6, computers: [{ ...LAPTOP, suggestedCacheBytes }] } },
   });
@@ -63,7 +63,6 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [{ protection: { songs: 7, sameDisk: 3 } }, /may be on the same disk/, on(DESK, 'copies')],
     [{ protection: { songs: 0, isOnlyComputer: true } }, /^desk is your only computer/, { label: 'Add backup disk' }],
     [shortOf(1e9), /^3 songs can’t be copied/, on(LAPTOP, 'copies')],
-    [shortOf(null), /^3 songs can’t be copied/, { kind: 'advice', text: /laptop.*--cache/ }],
     [{ protection: { songs: 7 } }, /^3 songs have no backup yet/, addDisk(DESK)],
     [
       { protection: { songs: 0 }, copies: { elsewhere: [LAPTOP] } },

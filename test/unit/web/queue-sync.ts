@@ -149,13 +149,9 @@ t.test('an edit that a busy computer turned down is sent again', async (t) => {
   t.same(await bothOrders(), ['[a]c', '[a]c']);
 });
 
-t.test("the page asks for autoplay, but still plays through a computer that doesn't know the field", async (t) => {
-  const { web, network, stored, bothOrders } = await playing(t);
+t.test('the page asks for autoplay', async (t) => {
+  const { stored } = await playing(t);
   t.equal((await stored()).source.autoplay, true);
-  const error = { code: 'BAD_USAGE', message: 'unknown parameter autoplay' };
-  network.refuse = ({ body }) => (body?.autoplay ? Response.json({ error }, { status: 400 }) : undefined);
-  web.playSongs(named('xy'));
-  t.same(await bothOrders(), ['[x]y', '[x]y']);
 });
 
 for (const command of ['cycleRepeat', 'toggleShuffle']) {

@@ -142,15 +142,6 @@ t.test("an addition to a deleted playlist is reported, and doesn't hold up the r
   t.strictSame(waiting(), []);
 });
 
-t.test('additions wait while the computer has release 0.5, and likes pass them', async (t) => {
-  const { computer, waiting } = await phoneWith(t, [addition('trip', 'a', 1), LIKE]);
-  const error = { code: 'BAD_USAGE', message: 'unknown parameter networkTag' };
-  computer.refuse = ({ path }) => (path.endsWith('/add') ? Response.json({ error }, { status: 400 }) : undefined);
-  await pass(RETRY_MS);
-  t.match(computer.received, [{ starred: true }]);
-  t.strictSame(waiting(), [addition('trip', 'a', 1)]);
-});
-
 t.test('additions are stored apart from the keys that the app of release 0.5 reads', async (t) => {
   await phoneWith(t, [addition('trip', 'a', 1), LIKE]);
   const storage = Reflect.get(globalThis, 'localStorage');
@@ -178,25 +169,17 @@ t.test('a creation is repeated until its songs have reached the playlist under i
   t.strictSame(waiting(), []);
 });
 
-t.test('new playlists and removals wait for a release after 0.6, while likes and other additions pass', async (t) => {
+t.test("changes that an older computer doesn't know wait for its update", async (t) => {
   const changes = [CREATION, FIRST_SONG, REMOVAL];
-  const { web, computer, waiting } = await phoneWith(t, [...changes, LIKE, addition('trip', 'c', 3)]);
-  const error = { code: 'BAD_USAGE', message: 'unknown parameter networkTag' };
-  computer.refuse = ({ body }) => (body.clientId || body.once ? Response.json({ error }, { status: 400 }) : undefined);
+  const { computer, waiting } = await phoneWith(t, changes);
+  const error = { code: 'BAD_USAGE', message: 'unknown parameter clientId' };
+  computer.refuse = () => Response.json({ error }, { status: 400 });
   await pass(RETRY_MS);
-  await web.offline.report(UNLIKE);
-  t.match(computer.received, [{ starred: true }, { items: ['c'] }, { starred: false }]);
   t.strictSame(waiting(), changes);
-  t.ok(web.needsNewerComputer.value);
-  const keys = Object.keys(Reflect.get(globalThis, 'localStorage'));
-  t.notOk(
-    keys.some((key) => /^unsent(-additions)?\//.test(key)),
-    'the app of release 0.6 reads none of them',
-  );
 
   computer.refuse = () => undefined;
-  await pass(RETRY_MS);
-  t.match(computer.received.slice(3), [{ clientId: 'client' }, { items: ['a'] }, { items: ['b'], once: true }]);
+  for (let i = 0; i < 3; i++) await pass(RETRY_MS);
+  t.match(computer.received, [{ clientId: 'client' }, { items: ['a'] }, { items: ['b'], once: true }]);
   t.strictSame(waiting(), []);
 });
 

@@ -3,7 +3,6 @@ import t, { type Test } from 'tap';
 import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const NAS = { computer: 'a'.repeat(32), name: 'nas', online: true, progress: { done: 1, total: 900 }, disk: 'ok' };
-const DESK = { id: 'b'.repeat(32), name: 'desk' };
 const MINUTE_MS = 60_000;
 
 const openPage = await webPage(
@@ -14,15 +13,13 @@ const openPage = await webPage(
   'api/connection.ts',
 );
 
-/** @param scans undefined for a computer that lacks the route */
-async function pageOf(t: Test, scans: readonly object[] | undefined) {
-  const computer = { scans, isScanning: true, requests: 0 };
+async function pageOf(t: Test, scans: readonly object[]) {
+  const computer = { scans, requests: 0 };
   const page = await openPage(t, ({ path }) => {
-    if (path === '/api/status') return Response.json({ peer: DESK, catalog: { scanning: computer.isScanning } });
     if (path !== '/api/scans') return errorResponse(404, 'NOT_FOUND');
 
     computer.requests += 1;
-    return computer.scans ? Response.json({ scans: computer.scans }) : errorResponse(404, 'NOT_FOUND');
+    return Response.json({ scans: computer.scans });
   });
   page.session.value = { open: true, owner: false, user: null };
 
@@ -79,16 +76,4 @@ t.test('nothing is asked while the page is hidden or offline, or has no notice',
 
   stop();
   t.equal(await requestsWhile(changeCatalog), 0, 'no notice');
-});
-
-t.test('an older computer is asked only once, and its status stands in', async (t) => {
-  const { page, computer, requestsWhile, changeCatalog } = await pageOf(t, undefined);
-  page.followScans();
-  await requestsWhile(changeCatalog);
-  t.equal(computer.requests, 1);
-  t.strictSame(page.scans.value, [{ computer: DESK.id, name: 'desk', online: true, progress: null, disk: 'ok' }]);
-
-  computer.isScanning = false;
-  await requestsWhile(changeCatalog);
-  t.strictSame(page.scans.value, []);
 });

@@ -72,8 +72,6 @@ export const backupDisks = {
   paused: (name: string): string => `The backup disk ${name} is paused, so it gets no new songs.`,
   shared: (name: string): string =>
     `The backup on ${name} is paused because a music folder is inside it. It doesn’t make that folder’s songs safe.`,
-  cannotPause: (name: string, computer: string): string =>
-    `A music folder is inside the backup on ${name}, and ${computer} runs a version that can erase its songs. Update ${computer} before you empty the trash.`,
   unshare: (computers: readonly string[]): string =>
     `Remove that music folder on the page of ${computers.join(', ')}. Its files stay on the disk. To keep its songs in your library, copy them to another music folder first.`,
   unplugged: (name: string): string => `The backup disk ${name} is unplugged, so it gets no new songs.`,

@@ -54,6 +54,8 @@ export const common = {
   tryAgain: 'Try again',
   wentWrong: 'Something went wrong. Try reloading the page.',
   didNotCome: 'Couldn’t load this page',
+  needsUpdate: (computer: string): string =>
+    `${computer} runs an older version that can’t do this. Update spotify-peer there.`,
   ownComputerOffline: 'Can’t reach the computer at this address. Check that it is on, and that you are at home.',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
   needsComputer: 'This needs one of your computers. Connect to your home Wi-Fi.',

@@ -126,7 +126,6 @@ export const attention = {
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
   makeSpace: (name: string): string => `Make space on ${name}`,
-  restartOlder: (name: string): string => `Update spotify-peer on ${name}, or restart it with a larger --cache.`,
   onlyComputer: (name: string): string => `${name} is your only computer, and it has no backup disk.`,
   sameDisk: (songs: number): string => `${songsHave(songs)} a copy, but it may be on the same disk as the original.`,
   copiesOff: (songs: number): string => `${songsHave(songs)} no copy, because copies are turned off.`,

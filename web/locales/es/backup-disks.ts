@@ -70,8 +70,6 @@ export const backupDisks: Texts['backupDisks'] = {
   paused: (name) => `El disco de respaldo ${name} está en pausa y no recibe canciones nuevas.`,
   shared: (name) =>
     `El respaldo de ${name} está en pausa porque contiene una carpeta de música. No pone a salvo las canciones de esa carpeta.`,
-  cannotPause: (name, computer) =>
-    `El respaldo de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
   unshare: (computers) =>
     `Quita esa carpeta de música en la página de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
   unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,

@@ -52,6 +52,7 @@ export const common: Texts['common'] = {
   tryAgain: 'Reintentar',
   wentWrong: 'Algo ha salido mal. Prueba a recargar la página.',
   didNotCome: 'No se ha podido cargar la página',
+  needsUpdate: (computer) => `${computer} usa una versión anterior que no puede hacerlo. Actualiza spotify-peer allí.`,
   ownComputerOffline:
     'No se puede conectar con el ordenador de esta dirección. Comprueba que está encendido y que estás en casa.',
   nobodyAnswered:

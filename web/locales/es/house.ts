@@ -116,7 +116,6 @@ export const attention: Texts['attention'] = {
   checkDisk: 'Revisar disco de respaldo',
   shortfall: (songs, space) => `No hay sitio para copiar ${common.songs(songs)}: faltan ${space}.`,
   makeSpace: (name) => `Hacer sitio en ${name}`,
-  restartOlder: (name) => `Actualiza spotify-peer en ${name} o reinícialo con un valor mayor de --cache.`,
   onlyComputer: (name) => `${name} es tu único ordenador y no tiene disco de respaldo.`,
   sameDisk: (songs) => `Hay ${common.songs(songs)} cuya copia podría estar en el mismo disco que el original.`,
   copiesOff: (songs) => `Hay ${common.songs(songs)} sin copia porque las copias están desactivadas.`,

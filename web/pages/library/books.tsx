@@ -5,7 +5,6 @@ import { EmptyList } from '../../components/empty-state.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { books as words, lists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { onlyBooks } from '../../state/library/book-progress.ts';
 import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { BookTile } from '../../widgets/library/book-shelf.tsx';
 import { sortOption } from '../../widgets/library/filters.ts';
@@ -24,7 +23,7 @@ export function Books(): VNode {
   const [{ q, only }] = useChoice();
   const [order, chooseOrder] = useRememberedChoice('order', ORDERS);
   const query = { q, order, books: 'only', progressOf: profile.value } as const;
-  const chosen = useChosen('GET /api/albums', query, ({ albums }) => onlyBooks(albums), only);
+  const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, only);
   const nameOf = (one: (typeof ORDERS)[number]): string => (one === 'artist' ? words.byAuthor : lists.albumOrders[one]);
 
   return (

@@ -81,7 +81,6 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
     return { total: answer.total, items: itemsOf(answer) };
   });
 
-  // Release 0.8 refuses `letters`, so lists that have none don't ask.
   const hasLetters =
     !areBooks && !query.q && (!('order' in query) || query.order === 'name' || query.order === 'artist');
   const isWhole = isLovedOnly || areBooks;

@@ -2,7 +2,7 @@
 import type { PlaylistJson, PlaylistSort } from '../../../lib/api/playlists.ts';
 import { store, storedJson } from '../../api/stored.ts';
 
-/** The default view is empty, because computers with an older version refuse these parameters. */
+/** The default view is empty. */
 export interface View {
   readonly sort?: PlaylistSort | undefined;
   readonly descending?: true | undefined;

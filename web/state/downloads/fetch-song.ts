@@ -47,7 +47,7 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
     // This header marks a download, so that the computer transcodes for listeners first.
     const headers = { accept: 'application/octet-stream' };
     // Songs in the HTTP cache would push out the launcher, the page that opens the app offline.
-    const response = await fetchAudio(path, { headers, signal: cancel.signal, cache: 'no-store' }, kbps !== undefined);
+    const response = await fetchAudio(path, { headers, signal: cancel.signal, cache: 'no-store' });
     if (!response.ok) throw await readApiError(response);
     const blob = await readAll(response, cancel);
     if (blob.size < Number(response.headers.get('content-length') ?? 1)) throw new Error('the download broke off');

@@ -65,7 +65,7 @@ async function cacheLauncher(address: string): Promise<boolean> {
 
 /** Plain HTTP has no service workers, so there the launcher only takes the app's place in the HTTP cache. */
 async function installInHttpCache(): Promise<void> {
-  // Release 0.8 and earlier have no launcher at the second address, and the downloads open without that one.
+  // The downloads also open without the launcher at the second address.
   const [isCached] = await Promise.all([cacheLauncher('/'), cacheLauncher(SECOND_ADDRESS)]);
   if (!isCached) throw new Error(NO_LAUNCHER);
 }

@@ -87,8 +87,7 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
   };
 }
 
-/** Stores the listener's likes, playlists and settings. Older computers lack some routes, so where an optional request
- *  fails, the stored answer stays.
+/** Stores the listener's likes, playlists and settings. Where an optional request fails, the stored answer stays.
  *  @returns what the listener has hidden */
 export async function rememberListener(who: Owner): Promise<HiddenJson> {
   const query = { profile: profile.peek() };

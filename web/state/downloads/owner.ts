@@ -50,11 +50,11 @@ let person = '';
 
 function chooseOwner(): void {
   const [tag] = session.value?.networkTags ?? [];
-  const isAtOlderComputer = tag === undefined && !isAtOwnAddress.peek();
+  const isAtUntaggedComputer = tag === undefined && !isAtOwnAddress.peek();
   const before = person;
   person = hasAccess.value ? permanentName.value : '';
-  // After a failover to a release that sends no network tags, the same person keeps their downloads.
-  if (isAtOlderComputer && person === before) return;
+  // After a failover to a computer that can't open its library and has no tags, the same person keeps their downloads.
+  if (isAtUntaggedComputer && person === before) return;
   const known = person && tag ? recordOf(person, tag) : undefined;
   if (known?.store !== owner.peek()?.store.name)
     owner.value = known && {
@@ -88,5 +88,5 @@ export async function isAtHome(expected: Owner): Promise<boolean> {
     () => true,
     () => false,
   );
-  return hasAnswered && owner.peek() === expected;
+  return hasAnswered && session.peek()?.networkTags !== undefined && owner.peek() === expected;
 }

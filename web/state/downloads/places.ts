@@ -1,6 +1,5 @@
 // Sends the "places" that were saved offline: positions in audiobooks and long recordings, and marks that they are
-// finished. They are sent apart from the outbox's other reports, because a computer evaluates them together, and
-// because they must not hold those up while only release 0.8 or earlier responds.
+// finished. They are sent apart from the outbox's other reports, because a computer evaluates them together.
 import { effect } from '@preact/signals';
 import { PLACES_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';

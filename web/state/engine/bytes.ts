@@ -173,7 +173,7 @@ export class SongBytes implements Bytes {
       query: { file: this.#file || undefined, format: this.#isConverted ? 'wav' : undefined },
     });
     const question = { headers: { range: `bytes=${this.#end}-` }, signal: this.#life.signal };
-    const answer = await fetchAudio(path, question, this.#isConverted).catch((error: unknown) => {
+    const answer = await fetchAudio(path, question).catch((error: unknown) => {
       // In mid-song, the computer with ffmpeg may only be restarting.
       const mayReturn = error instanceof ApiError && this.#etag !== null && ++this.#refusals < REFUSALS_MAX;
       throw mayReturn ? new Error(error.message) : error;
@@ -209,7 +209,7 @@ export class SongBytes implements Bytes {
       params: { id: this.#song },
       query: { transcode: 'opus', ...this.#stream },
     });
-    const answer = await fetchAudio(path, { signal: this.#life.signal }, true);
+    const answer = await fetchAudio(path, { signal: this.#life.signal });
     if (!answer.ok) throw await readApiError(answer);
     this.#sender = new URL(answer.url).origin;
     return answer.body?.getReader();

@@ -51,11 +51,7 @@ async function requestAudioUrl(song: string, isConverted: boolean, stream?: Stre
   const { method, path, body } = prepare('POST /api/play', {
     body: stream ? { song, transcode: 'mp3', ...stream } : { song, format: isConverted ? 'wav' : undefined },
   });
-  const response = await fetchAudio(
-    path,
-    { method, headers: { 'content-type': 'application/json' }, body },
-    isConverted || stream !== undefined,
-  );
+  const response = await fetchAudio(path, { method, headers: { 'content-type': 'application/json' }, body });
   if (!response.ok) throw await readApiError(response);
   const { url } = (await response.json()) as { readonly url: string };
   return new URL(url, response.url).href;

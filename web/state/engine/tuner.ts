@@ -29,7 +29,7 @@ interface Connection {
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Asks each computer in turn, since one may be too old, or lack ffmpeg or internet access. */
+/** Asks each computer in turn, since one may lack ffmpeg or internet access. */
 async function ask(path: string, request: FailoverRequest): Promise<Response> {
   let reason: ApiError | undefined;
   const isUnable = async (refusal: Response): Promise<boolean> => {

@@ -15,7 +15,7 @@ export const topFirst = (top: readonly SongJson[], songs: readonly SongJson[]): 
 export const playArtist = ({ id, name }: Pick<ArtistJson, 'id' | 'name'>): Promise<void> =>
   playWhenLoaded(
     Promise.all([
-      // Older releases have no top songs.
+      // The artist's songs can be played without the top songs.
       api('GET /api/artists/:id/top', { params: { id }, query: { limit: TOP_SONGS, profile: profile.peek() } }).catch(
         () => [],
       ),

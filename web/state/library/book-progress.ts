@@ -24,7 +24,6 @@ export interface BookProgress {
 
 export const isBook = (songs: readonly SongJson[]): boolean => songs.length > 0 && songs.every(isAudiobook);
 
-/** Release 0.8 answers a request for books with all albums. */
 export const onlyBooks = (albums: readonly AlbumJson[]): AlbumJson[] =>
   albums.filter(({ genres }) => genres.some(isAudiobookGenre));
 

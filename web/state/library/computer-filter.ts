@@ -12,10 +12,10 @@ const STORED = 'library-computer';
 const choice = signal(stored(STORED) ?? '');
 const computers = signal<readonly ComputerJson[] | undefined>(undefined);
 
-/** The computers to offer. There are none while release 0.6 answers, which lacks `replacedBy` and can't filter. */
+/** The computers to offer. */
 export const musicComputers = computed(() =>
   (computers.value ?? [])
-    .filter(({ files, forgotten, replacedBy }) => files > 0 && !forgotten && replacedBy !== undefined)
+    .filter(({ files, forgotten }) => files > 0 && !forgotten)
     .sort((a, b) => a.name.localeCompare(b.name)),
 );
 

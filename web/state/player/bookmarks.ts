@@ -4,7 +4,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { BookmarkJson, FinishedJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isAudiobookGenre, LONG_MS, START_MS } from '../../../lib/playback/resumable.ts';
-import { api, isNotFound } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
 import { offline } from '../../api/offline.ts';
@@ -136,23 +136,17 @@ export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds
 export async function syncBookmarks(): Promise<void> {
   if (!isConnected.peek()) return;
   const areAllSent = await offline.places?.send();
-  try {
-    const { bookmarks: all, finished } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
-    const known = byId([...(finished ?? []), ...all]);
-    // A local entry that hasn't been sent yet overrides the computer's, unless that is newer.
-    const isWaiting = (entry: Bookmark | Finished): boolean =>
-      !areAllSent && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
+  const { bookmarks: all, finished = [] } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
+  const known = byId([...finished, ...all]);
+  // A local entry that hasn't been sent yet overrides the computer's, unless that is newer.
+  const isWaiting = (entry: Bookmark | Finished): boolean =>
+    !areAllSent && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
 
-    const local = own.peek().all.filter(isWaiting);
-    const localFinished = own.peek().finished.filter(isWaiting);
-    const merged = [...local, ...without(all, byId([...local, ...localFinished]))];
-    if (local.length > 0) merged.sort((a, b) => b.changedAtMs - a.changedAtMs);
-    // Release 0.8 doesn't say what is finished, so the last known list stays.
-    save(merged, finished ? [...localFinished, ...without(finished, byId(localFinished))] : own.peek().finished);
-  } catch (error) {
-    // Releases before 0.3 have no bookmarks.
-    if (!isNotFound(error as Error)) throw error;
-  }
+  const local = own.peek().all.filter(isWaiting);
+  const localFinished = own.peek().finished.filter(isWaiting);
+  const merged = [...local, ...without(all, byId([...local, ...localFinished]))];
+  if (local.length > 0) merged.sort((a, b) => b.changedAtMs - a.changedAtMs);
+  save(merged, [...localFinished, ...without(finished, byId(localFinished))]);
 }
 
 const read = oneAtATime(syncBookmarks);

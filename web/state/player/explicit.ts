@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
-import { api, isNotFound } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { isStored } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
@@ -32,8 +32,8 @@ export function withAllowed(
   const byTags = songs.map((song) => (song.explicit === 'explicit' ? null : song));
   const check = (ids: string[]) =>
     api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }).catch((error: Error) => {
-      // After a failover, an older computer may lack this route. And downloads have to play with no computer at all.
-      if (isNotFound(error) || (error instanceof NoResponseError && isExplicitOff.peek()))
+      // Downloads have to play with no computer at all.
+      if (error instanceof NoResponseError && isExplicitOff.peek())
         return songs.filter(isTurnedOff).map(({ id }) => ({ id, clean: null }));
       throw error;
     });

@@ -9,7 +9,7 @@ export const notShuffled = signal<ReadonlySet<string>>(new Set());
 
 export const isLeftOutOfShuffle = (id: string): boolean => notShuffled.peek().has(id);
 
-/** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
+/** The id that a song's marks are listed under, on whichever album it is. */
 export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
 
 /** Checks both ids, because a hidden artist's songs are listed by track id, which may differ from the recording's. */

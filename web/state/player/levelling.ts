@@ -24,7 +24,7 @@ export const isLevelled = signal(stored('levelling') !== 'off');
 
 const learned = signal<ReadonlyMap<string, SongLoudness>>(new Map());
 
-/** A known value survives an answer that lacks it, such as an older computer's. */
+/** A known value survives an answer that lacks it. */
 const merged = (...sources: readonly (SongLoudness | undefined)[]): SongLoudness => ({
   trackLoudness: sources.find((source) => source?.trackLoudness)?.trackLoudness,
   albumLoudness: sources.find((source) => source?.albumLoudness)?.albumLoudness,

@@ -6,7 +6,6 @@
 import { batch, computed, effect } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { secondsAt, targetSeconds } from '../../../lib/playback/follower.ts';
-import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
@@ -211,7 +210,7 @@ export class QueueSync {
   }
 
   /** Fetches the shown queue, and passes any change on to the player.
-   *  @param isListed whether the peer is known to have it. Release 0.2 has the queue, but not this route. */
+   *  @param isListed whether the peer is known to have it. */
   async fetchShown(isListed = true): Promise<void> {
     if (this.#local) return;
 
@@ -292,11 +291,7 @@ export class QueueSync {
       return hasMissedRenewal ? own : undefined;
     }
     if (page.devices.length > 1) return undefined;
-
-    // An older computer that has taken over counts at normal speed.
-    const hasLostSpeed =
-      own.isPlaying && page.speed === undefined && (this.#timeline?.speed ?? NORMAL_SPEED) !== NORMAL_SPEED;
-    return this.#hasSlept || hasLostSpeed ? own : undefined;
+    return this.#hasSlept ? own : undefined;
   }
 
   /** Passes a fetched queue on to the player, or corrects the queue if this page knows better. */

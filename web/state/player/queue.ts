@@ -60,7 +60,7 @@ export function queueOf(page: QueuePage, shown: Queue): Queue {
   const wrapped = next && !listed.some(({ id }) => id === next.id) ? [next] : [];
   const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) => {
     const before = known.get(entry.id);
-    // After a failover, the queue may come from an older computer, which doesn't know the station that is playing.
+    // After a failover, the queue may come from a computer that doesn't know the station that is playing.
     const isOnAir = before?.isStation && page.playing && entry.id === page.entry;
     const isKept = song ? before?.id === song.id : isOnAir || (before && isStored(before.id));
     const kept = isKept ? before : song;

@@ -28,10 +28,8 @@ effect(() => {
   const end = new AbortController();
   const refresh = async (): Promise<void> => {
     if (document.hidden && !playsHere.peek()) return;
-    // Releases before 0.4 lack the route.
-    const isUnable = async (refusal: Response): Promise<boolean> => refusal.status === 404;
     const path = urlOf('GET /api/stations/:id/now', { params: { id } });
-    const response = await fetchWithFailover(path, { signal: end.signal, isUnable });
+    const response = await fetchWithFailover(path, { signal: end.signal });
     if (response.ok) status.value = (await response.json()) as NowPlayingJson;
   };
   const poll = (): void =>

@@ -18,9 +18,7 @@ interface NewPlaylist extends Pick<PlaylistJson, 'visibility'> {
 
 /** @returns the id of the new playlist */
 export async function createPlaylist({ name, songs = [], rules, visibility }: NewPlaylist): Promise<string> {
-  // Computers with an older version refuse fields that they don't know, so defaults are left out.
-  const details = { visibility: visibility === 'collaborative' ? undefined : visibility };
-  const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, ...details } });
+  const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, visibility } });
   await addSongs(id, songs);
   return id;
 }

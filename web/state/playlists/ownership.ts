@@ -1,9 +1,8 @@
 // Tells whose a playlist is, and whether the listener may edit it.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { isGuest, profile } from '../../api/session.ts';
+import { profile } from '../../api/session.ts';
 
-/** Releases before 0.3 don't send `editable`. */
-export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
+export const canEdit = ({ editable }: PlaylistJson): boolean => editable === true;
 
 /** Rules or a file choose the songs of some playlists, whose other details can still be edited. */
 export const canEditSongs = (playlist: PlaylistJson): boolean =>

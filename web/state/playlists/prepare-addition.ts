@@ -20,7 +20,7 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
           .songs,
       );
   } catch (error) {
-    // Releases before 0.3 lack this route. If the playlist itself is gone, adding reports that.
+    // If the playlist is gone, adding reports that.
     if (!isNotFound(error as Error)) throw error;
   }
   return new Set(found);

@@ -15,13 +15,11 @@ export function usePlaylists({ song, countSmart = false, topics = PLAYLIST_TOPIC
   readonly PlaylistJson[]
 > {
   const quick = useQuery('GET /api/playlists', { query: { song, countSmart: false } }, topics).value;
-  // The page may have moved to an older computer, which refuses `countSmart`.
-  const needsFull = quick.error !== undefined || (countSmart && quick.value?.some(({ uncounted }) => uncounted));
+  const needsFull = countSmart && quick.value?.some(({ uncounted }) => uncounted);
   const full = useQuery('GET /api/playlists', needsFull ? { query: { song } } : null, topics).value;
-  if (quick.error) return { value: full.value ?? quick.value, error: full.error };
   const withTotals = (playlist: PlaylistJson): PlaylistJson => {
     const counted = playlist.uncounted && full.value?.find(({ id }) => id === playlist.id);
     return counted ? { ...playlist, uncounted: false, songs: counted.songs, covers: counted.covers } : playlist;
   };
-  return { value: quick.value?.map(withTotals) };
+  return { value: quick.value?.map(withTotals), error: quick.error };
 }

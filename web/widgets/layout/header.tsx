@@ -21,7 +21,6 @@ import {
 import { downloaded } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { onlyBooks } from '../../state/library/book-progress.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
@@ -33,7 +32,7 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   const wishlist = useWishlist(isGuest.value ? null : { limit: 1 }).value;
   const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
   const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value?.albums ?? [];
-  const hasBooks = path === '/books' || onlyBooks(firstBook).length > 0;
+  const hasBooks = path === '/books' || firstBook.length > 0;
   const hasDownloads = isDownloadedOnly || downloaded.value.pages.size > 0;
   const keepsFilter = isDownloadedOnly && path !== ALL_DOWNLOADS;
 

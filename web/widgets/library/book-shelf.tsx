@@ -5,7 +5,6 @@ import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { common, home } from '../../locales/texts.ts';
-import { onlyBooks } from '../../state/library/book-progress.ts';
 import { AlbumTile } from './album-tile.tsx';
 import './book-shelf.css';
 
@@ -32,7 +31,7 @@ const SHOWN = 12;
 export function BooksOr({ children }: { readonly children: VNode }): VNode | null {
   const query = { books: 'only', order: 'newest', progressOf: profile.value, limit: SHOWN } as const;
   const { value, error } = useQuery('GET /api/albums', { query }).value;
-  const books = onlyBooks(value?.albums ?? []);
+  const books = value?.albums ?? [];
   if (books.length === 0) return value || error ? children : null;
 
   return (

@@ -25,7 +25,6 @@ const reconnect = ({ disk }: Problem<'disk-overdue' | 'disk-unplugged'>): Action
 
 const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Action } = {
   'cannot-save': ({ cause }) => advice(words.diskAdvice[cause]),
-  'disk-cannot-pause': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
   'disk-shared': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
   'disk-failing': ({ disk }) =>
     advice(`${words.diskAdvice.failing} (${diskFailure(disk.error ?? DISK_FAILURES.unknown)})`),
@@ -59,10 +58,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
   'check-copies': () => settings(words.openSettings, 'copies'),
   'turn-on-copies': () => settings(words.turnOnCopies, 'safety'),
   'turn-on-check': ({ reason }) => (reason === 'off' ? settings(words.turnOnCheck, 'damaged') : advice(words.update)),
-  'make-space': ({ computer, shortfall }) =>
-    shortfall.computers[0]?.suggestedCacheBytes === null
-      ? advice(words.restartOlder(computer.name))
-      : settings(words.makeSpace(computer.name), 'copies'),
+  'make-space': ({ computer }) => settings(words.makeSpace(computer.name), 'copies'),
   'check-network': () => settings(thisComputer.checkNetwork, 'logins'),
   'cancel-leaving': () => page(access.whatToDo, THIS_COMPUTER),
 };

@@ -47,7 +47,6 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     (isUnreachable ? words.unreachableWithSongs : words.offWithSongs)(computer.name, songs),
   ],
   'disk-holds-deleted': ({ disk }) => [heldText(disk)],
-  'disk-cannot-pause': ({ disk, computer }) => [backupDisks.cannotPause(disk.name, computer.name)],
   'disk-shared': ({ disk }) => [backupDisks.shared(disk.name)],
   'disk-full': ({ disk }) => [backupDisks.full(disk.name, size(disk.neededBytes))],
   'disk-unrecognised': ({ disk }) => [backupDisks.unrecognised(disk.name)],

@@ -21,9 +21,8 @@ export interface TargetProps {
   readonly onCount?: ((songs: number) => void) | undefined;
 }
 
-/** A restore counts audio files, and a song may have several. Release 0.8 and earlier don't say how many do. */
-function amountOf(files: number, extraFiles: number | undefined): string {
-  if (extraFiles === undefined) return recovery.files(files);
+/** A restore counts audio files, and a song may have several. */
+function amountOf(files: number, extraFiles = 0): string {
   return extraFiles === 0 ? common.songs(files) : recovery.songsInFiles(files - extraFiles, files);
 }
 

@@ -1,5 +1,6 @@
 // Error messages by reason, for the forms that load after the first screen.
 import type { ReasonTexts } from '../../../lib/error-reasons.ts';
+import { common } from './common.ts';
 import type { loginErrorReasons } from './errors.ts';
 
 export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
@@ -34,7 +35,7 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   needsPrivateHouse: 'Make your house private and add its people first.',
   noOwner: 'This house has no owner yet. Add yourself under People first.',
   resetElsewhere: ({ computer }) => `Reset this password on ${computer}, or ask an owner to change it.`,
-  needsUpdate: ({ computers }) => `${computers} runs an older version that can’t do this. Update spotify-peer there.`,
+  needsUpdate: ({ computers }) => common.needsUpdate(computers),
   passwordTooShort: ({ min }) => `A password must have at least ${min} characters.`,
   notPlaylist: 'That file is not a playlist. Choose an M3U, PLS, XSPF, WPL or NSP file.',
   followsFile: 'This playlist follows a file or folder. Change that, or detach the playlist from it.',

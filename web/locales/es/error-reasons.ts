@@ -1,4 +1,5 @@
 import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
 import { diskFailure } from './errors.ts';
 
 export const errorReasons: Texts['errorReasons'] = {
@@ -33,8 +34,7 @@ export const errorReasons: Texts['errorReasons'] = {
   needsPrivateHouse: 'Primero haz que tu casa sea privada y añade a sus personas.',
   noOwner: 'Esta casa aún no tiene propietario. Añádete primero en Personas.',
   resetElsewhere: ({ computer }) => `Restablece esta contraseña en ${computer} o pide a un propietario que la cambie.`,
-  needsUpdate: ({ computers }) =>
-    `${computers} usa una versión anterior que no puede hacerlo. Actualiza spotify-peer allí.`,
+  needsUpdate: ({ computers }) => common.needsUpdate(computers),
   passwordTooShort: ({ min }) => `La contraseña debe tener al menos ${min} caracteres.`,
   notPlaylist: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
   followsFile: 'Esta lista sigue un archivo o una carpeta. Cambia su contenido o desvincula la lista.',

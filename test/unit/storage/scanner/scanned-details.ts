@@ -10,6 +10,7 @@ import { FolderFactsCache } from '../../../../storage/scanner/tags/folder-facts.
 import { tagsOf, TagTexts } from '../../../../storage/scanner/tags/tags.ts';
 import { flac, m4a, mp3, opus } from '../../../fixtures/audio.ts';
 import { frame, latin1, tag, utf16 } from '../../../fixtures/music/id3v2-frames.ts';
+import { encodeText } from '../../../fixtures/music/code-pages.ts';
 
 const folder = t.testdir({});
 async function scan(name: string, bytes: Buffer): Promise<FileDescription> {
@@ -171,6 +172,20 @@ t.test('the facts of a folder hold until a file comes to it or leaves it', async
   await sleep(20);
   rmSync(picture);
   t.equal(await place(), undefined);
+});
+
+t.test('a title that was cut at 30 bytes loses only its half character', async (t) => {
+  const title = 'A雨停之后的城市把信寄给明年的自己';
+  const sound = await mp3({ seconds: 0.2 });
+  for (const [page, characters] of [
+    ['gbk', 15],
+    ['utf-8', 10],
+  ] as const) {
+    const cut = Buffer.concat([Buffer.of(0), encodeText(title, page).subarray(0, 30)]);
+    const path = join(folder, `cut ${page}.mp3`);
+    writeFileSync(path, Buffer.concat([tag(3, [frame(3, 'TIT2', cut)]), sound]));
+    t.equal((await scanFile(path)).description.tags.title, title.slice(0, characters), page);
+  }
 });
 
 t.test('the code page is that of the album, whatever else lies in the folder', async (t) => {

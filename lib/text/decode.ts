@@ -38,9 +38,11 @@ const DETECTOR_NAMES: Partial<Record<Page, string>> = {
 };
 
 /** Added to jschardet's confidence. Without it, one accent among English words would often pass for another page. */
-const HEAD_STARTS: Partial<Record<Page, number>> = { 'windows-1252': 0.035, macintosh: 0.02 };
+const HEAD_STARTS: Partial<Record<Page, number>> = { 'windows-1252': 0.035 };
 /** The same for the names in a ZIP, where the western pages are those of DOS. */
 const DOS_HEAD_STARTS: Partial<Record<Page, number>> = { cp437: 0.025, cp850: 0.025, 'windows-1252': 0.025 };
+/** Taken from the confidence of another alphabet, whose one-letter words look like the è and à of Italian. */
+const OTHER_ALPHABET_HANDICAP = 0.1;
 /** Enough for the user's page to win a doubtful case, but not against a whole album in another script. */
 const NAMED_HEAD_START = 0.3;
 
@@ -49,10 +51,6 @@ const DOUBLE_BYTE_PAGES: readonly Page[] = ['gbk', 'big5', 'shift_jis', 'euc-kr'
 
 /** The single-byte pages of alphabets other than Latin. */
 const OTHER_ALPHABETS = /^(?:windows-(?:125[1356]|874)|koi8-u|ibm866|cp(?:737|862|720))$/;
-
-/** The ’ of Windows' code pages, and their dashes between spaces, which Mac Roman would read as the letters ñ and ó. */
-const APOSTROPHE = '\x92';
-const DASHES = / [\x96\x97] /g;
 
 /** A value without the syntax around it. No code page uses these separators inside a character. */
 const FIELD = /[^\0-\x1f",/:;<=>]+/g;
@@ -102,7 +100,7 @@ function detect(fields: readonly string[], pages: readonly Page[], named: CodePa
   if (pages.every((page) => convert(sample, page) === convert(sample, usual))) return usual;
 
   const byName = new Map(pages.map((page) => [DETECTOR_NAMES[page] ?? page.replace('windows-', 'cp'), page]));
-  const results = jschardet().chardet.detectAll(bytesOf(withoutExtraSyllables(sample.replace(DASHES, ' - '))), {
+  const results = jschardet().chardet.detectAll(bytesOf(withoutExtraSyllables(sample)), {
     includeEncodings: byName.keys(),
     noMatchEncoding: byName.keys().next().value as string,
     ignoreThreshold: true,
@@ -112,17 +110,16 @@ function detect(fields: readonly string[], pages: readonly Page[], named: CodePa
 
   const headStarts = usual === 'cp437' ? DOS_HEAD_STARTS : HEAD_STARTS;
   const western = confidences.get('windows-1252') ?? 0;
-  // jschardet takes the è and à of Italian for the Russian words и and а, although no other letter is Cyrillic.
-  const hasOnlyAccents = !/[\x80-\xff]{2}/.test(sample.replaceAll(APOSTROPHE, '')) && /[a-z]/i.test(sample);
 
   const scoreOf = (page: Page): number => {
     const confidence = confidences.get(page) ?? -Infinity;
-    if (hasOnlyAccents && OTHER_ALPHABETS.test(page)) return -Infinity;
+    const isOtherAlphabet = OTHER_ALPHABETS.test(page);
 
     // The user's page doesn't override clearly western text. Latin pages share most letters, so they get more room.
-    const isLatin = !OTHER_ALPHABETS.test(page) && !DOUBLE_BYTE_PAGES.includes(page);
+    const isLatin = !isOtherAlphabet && !DOUBLE_BYTE_PAGES.includes(page);
     const isPreferred = page === named && confidence >= (isLatin ? western / 3 : western);
-    return confidence + (isPreferred ? NAMED_HEAD_START : (headStarts[page] ?? 0));
+    if (isPreferred) return confidence + NAMED_HEAD_START;
+    return confidence + (isOtherAlphabet ? -OTHER_ALPHABET_HANDICAP : (headStarts[page] ?? 0));
   };
   return pages.reduce((best, page) => (scoreOf(page) > scoreOf(best) ? page : best));
 }

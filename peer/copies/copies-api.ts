@@ -14,7 +14,7 @@ import type { Copies, Doubts } from './copies.ts';
 import type { RollCall } from './holders/roll-call.ts';
 import type { OtherStores } from './protection/other-stores.ts';
 import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates, withOffline } from './protection/report.ts';
-import { isProtected, withoutMountsOf } from './protection/rule.ts';
+import { isProtected, withoutMountsOf, withoutRefusedCopies } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './holders/unreadable-json.ts';
 
@@ -79,7 +79,7 @@ export class CopiesApi {
     const { copies, catalog, places, otherStores } = this.#options;
     const report = withOffline(doubts.silent, this.#options, this.#options.clock.wall());
     const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, doubts);
-    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), report).filter((other) => other !== peer);
+    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, withoutRefusedCopies(holders, places.recent), places.recent)), report).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
     const alone = { ...places.recent, includes: (other: PeerId) => other === peer };

@@ -80,11 +80,13 @@ export class Places extends EventEmitter<{ change: [] }> {
       return { ...layout, spares: { ...layout.spares, ids: [layout.spares, ...others].flatMap(({ ids }) => ids) } };
     };
 
-    // An outdated computer only looks switched off. It may be running, and evict its copies unheard.
-    const wasSeen = (peer: PeerId): boolean =>
-      !known.isOutdated(peer) && (members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall()));
+    const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
     this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
-    this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
+    this.recent = {
+      layoutOf,
+      includes: (peer) => wasSeen(peer) && !catalog.leaves(peer),
+      isRefused: (peer) => known.isOutdated(peer),
+    };
 
     replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
     const stopListening = catalog.onChange(() => {

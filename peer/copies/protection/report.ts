@@ -8,7 +8,7 @@ import { machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
 import type { OtherStores } from './other-stores.ts';
 import type { Places } from './places.ts';
-import { isProtected } from './rule.ts';
+import { isProtected, withoutRefusedCopies } from './rule.ts';
 
 export interface ReportOptions {
   readonly self: PeerId;
@@ -68,7 +68,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
   const offline = new Set<PeerId>();
   let protectedOnline = 0;
   for (const [holders, songs] of catalog.holderCounts ?? []) {
-    const peers = [...machinesOf(holders)];
+    const peers = [...machinesOf(withoutRefusedCopies(holders, recent))];
     const counted = peers.filter(recent.includes);
     const isSafeOnline = isProtected(holders, online);
 

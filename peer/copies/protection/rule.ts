@@ -26,6 +26,8 @@ export interface View {
   /** Undefined for releases before 0.5, which are taken to have one disk of their own. */
   readonly layoutOf: (peer: PeerId) => Layout | undefined;
   readonly includes: (peer: PeerId) => boolean;
+  /** A computer that is refused as too old only looks switched off. It may be running, and evict its copies unheard. */
+  readonly isRefused?: (peer: PeerId) => boolean;
 }
 
 /** A disk, as one computer reaches it. */
@@ -54,8 +56,15 @@ function originalsOn(peer: PeerId, { layoutOf }: View): Place[] {
   return (music.length > 0 ? music : [UNKNOWN_DISK]).map((disk) => ({ peer, disk, isOriginal: true }));
 }
 
+/** Leaves out the copies of refused computers. Their originals still count. */
+export const withoutRefusedCopies = (holders: Holders, { isRefused }: View): Holders =>
+  isRefused && holders.copiers.some(isRefused)
+    ? { ...holders, copiers: holders.copiers.filter((peer) => !isRefused(peer)) }
+    : holders;
+
 /** @param others further places that are known to have a spare of the song */
-export function isProtected({ owners, copiers }: Holders, view: View, others: readonly Place[] = []): boolean {
+export function isProtected(holders: Holders, view: View, others: readonly Place[] = []): boolean {
+  const { owners, copiers } = withoutRefusedCopies(holders, view);
   const spares = copiers
     .filter(view.includes)
     .map((peer) => ({ peer, disk: view.layoutOf(peer)?.spares ?? UNKNOWN_DISK }));

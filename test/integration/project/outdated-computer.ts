@@ -63,12 +63,18 @@ t.test(`a ${EIGHTH} house with a backup disk is updated one computer at a time`,
   t.strictSame(...(await eventually(() => onlineOn(oldAttic), [])), 'the old computer takes the new one for off');
   t.strictSame(await onlineOn(hall), [], 'and the other way round');
   t.match((await run('status', '--data', hall.data)).stdout, /attic .* too old .* update spotify-peer there/);
-  t.match(await run('forget', 'attic', '--data', hall.data), { code: 2, stderr: /attic is still running/ });
+  t.match(await run('forget', 'attic', '--data', hall.data), { code: 2, stderr: /attic was running just now/ });
   await t.rejects(hall.api.post('forget', { peer: other.peer }), /outdatedComputer/);
 
   await settled(hall.api);
-  t.hasStrict((await hall.status()).copies.protection, { total: 2, songs: 0 }, "the old computer's copies don't count");
-  t.strictSame(await titlesOn(hall), ['Song 1', 'Song 2'], 'but its songs stay');
+  t.hasStrict(
+    (await hall.status()).copies.protection,
+    { total: 2, songs: 1, sameDisk: 0 },
+    "the old computer's copy doesn't count",
+  );
+  const { vanishing } = await hall.api.get(`safe?peer=${(await hall.status()).peer.id}`);
+  t.strictSame(valuesOf(vanishing.lost.songs, 'title'), ['Song 2'], 'but its original does');
+  t.strictSame(await titlesOn(hall), ['Song 1', 'Song 2'], 'its songs stay');
 
   await Promise.all([addPlaylist(oldAttic, 'Old side'), addSong(oldAttic, 3)]);
   await Promise.all([addPlaylist(hall, 'New side'), addSong(hall, 4)]);

@@ -29,7 +29,8 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   restoreFirst: 'Some of that computer’s songs haven’t been restored yet. Restore them first.',
   missingSongsChanged: 'The number of missing songs has changed. Review them and try again.',
   notReplaceable: 'Only an offline computer of this house can be replaced.',
-  outdatedComputer: 'That computer is still running an old version. Update spotify-peer there, or stop it first.',
+  outdatedComputer:
+    'That computer was running an old version just now. Update it, or stop it and try again in five minutes.',
   needsOwner: 'Log in as an owner, then try again.',
   needsComputerLogin: 'Open spotify-peer on the computer itself, and try again there.',
   needsPrivateHouse: 'Make your house private and add its people first.',

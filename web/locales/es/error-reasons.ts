@@ -28,7 +28,8 @@ export const errorReasons: Texts['errorReasons'] = {
   restoreFirst: 'Aún quedan canciones de ese ordenador por restaurar. Restáuralas primero.',
   missingSongsChanged: 'El número de canciones que faltan ha cambiado. Revísalas y vuelve a intentarlo.',
   notReplaceable: 'Solo se puede sustituir un ordenador de esta casa que esté sin conexión.',
-  outdatedComputer: 'Ese ordenador sigue usando una versión antigua. Actualiza spotify-peer allí, o detenlo antes.',
+  outdatedComputer:
+    'Ese ordenador usaba una versión antigua hace un momento. Actualízalo, o detenlo y vuelve a intentarlo en cinco minutos.',
   needsOwner: 'Inicia sesión como propietario y vuelve a intentarlo.',
   needsComputerLogin: 'Abre spotify-peer en el propio ordenador y vuelve a intentarlo allí.',
   needsPrivateHouse: 'Primero haz que tu casa sea privada y añade a sus personas.',

@@ -37,14 +37,22 @@ const DETECTOR_NAMES: Partial<Record<Page, string>> = {
   'euc-kr': 'cp949',
 };
 
-/** Added to jschardet's confidence. Without it, one accent among English words would often pass for another page. */
-const HEAD_STARTS: Partial<Record<Page, number>> = { 'windows-1252': 0.035 };
-/** The same for the names in a ZIP, where the western pages are those of DOS. */
-const DOS_HEAD_STARTS: Partial<Record<Page, number>> = { cp437: 0.025, cp850: 0.025, 'windows-1252': 0.025 };
-/** Taken from the confidence of another alphabet, whose one-letter words look like the è and à of Italian. */
-const OTHER_ALPHABET_HANDICAP = 0.1;
-/** Enough for the user's page to win a doubtful case, but not against a whole album in another script. */
-const NAMED_HEAD_START = 0.3;
+interface Weights {
+  /** Added to jschardet's confidence. Without it, one accent among English words would often pass for another page. */
+  readonly headStarts: Partial<Record<Page, number>>;
+  /** Taken from the confidence of another alphabet, whose one-letter words look like the è and à of Italian. */
+  readonly otherAlphabetHandicap: number;
+}
+
+/** Mac Roman is held back because it reads the dash of Windows as ñ, which scores well. */
+const WEIGHTS: Weights = { headStarts: { 'windows-1252': 0.02, macintosh: -0.015 }, otherAlphabetHandicap: 0.1 };
+/** For the names in a ZIP, where the western pages are those of DOS. */
+const DOS_WEIGHTS: Weights = {
+  headStarts: { cp437: 0.025, cp850: 0.025, 'windows-1252': 0.025 },
+  otherAlphabetHandicap: 0.05,
+};
+/** Puts the user's page level with western text, so that it wins only where no page is clearly better. */
+const NAMED_HEAD_START = 0.02;
 
 /** A word or two in these pages is often valid UTF-8 by chance. */
 const DOUBLE_BYTE_PAGES: readonly Page[] = ['gbk', 'big5', 'shift_jis', 'euc-kr'];
@@ -108,18 +116,15 @@ function detect(fields: readonly string[], pages: readonly Page[], named: CodePa
   });
   const confidences = new Map(results.map(({ encoding, confidence }) => [byName.get(encoding ?? ''), confidence]));
 
-  const headStarts = usual === 'cp437' ? DOS_HEAD_STARTS : HEAD_STARTS;
-  const western = confidences.get('windows-1252') ?? 0;
-
+  const { headStarts, otherAlphabetHandicap } = usual === 'cp437' ? DOS_WEIGHTS : WEIGHTS;
   const scoreOf = (page: Page): number => {
     const confidence = confidences.get(page) ?? -Infinity;
-    const isOtherAlphabet = OTHER_ALPHABETS.test(page);
+    const handicap = OTHER_ALPHABETS.test(page) ? otherAlphabetHandicap : 0;
+    const headStart = headStarts[page] ?? 0;
+    if (page !== named) return confidence - handicap + headStart;
 
-    // The user's page doesn't override clearly western text. Latin pages share most letters, so they get more room.
-    const isLatin = !isOtherAlphabet && !DOUBLE_BYTE_PAGES.includes(page);
-    const isPreferred = page === named && confidence >= (isLatin ? western / 3 : western);
-    if (isPreferred) return confidence + NAMED_HEAD_START;
-    return confidence + (isOtherAlphabet ? -OTHER_ALPHABET_HANDICAP : (headStarts[page] ?? 0));
+    // The user's page keeps at least half of its confidence, which is low for Russian in capitals.
+    return Math.max(confidence - handicap, confidence / 2) + Math.max(headStart, 0) + NAMED_HEAD_START;
   };
   return pages.reduce((best, page) => (scoreOf(page) > scoreOf(best) ? page : best));
 }
@@ -148,13 +153,14 @@ function choose(fields: readonly string[], { named, earlier }: DecodeHints, page
   if (earlier === undefined) return { page: detect(fields, pages, named) };
 
   const gave = pagesThatGave(earlier, fields);
-  if (earlier.named === named) return { page: detect(fields, gave, named), earlier };
+  if (earlier.named !== named) {
+    const page = detect(fields, pages, named);
 
-  // A page that was used only because the user had named it has no claim any more.
-  const wasNamed = earlier.named !== undefined && gave.includes(earlier.named);
-  const candidates = pages.filter((page) => wasNamed || page === named || gave.includes(page));
-  const page = detect(fields, candidates, named);
-  return { page, earlier: !wasNamed && gave.includes(page) ? earlier : undefined };
+    // A page that was used only because the user had named it has no claim any more.
+    const wasNamed = earlier.named !== undefined && gave.includes(earlier.named);
+    if (wasNamed || (page === named && !gave.includes(page))) return { page };
+  }
+  return { page: detect(fields, gave, named), earlier };
 }
 
 /**

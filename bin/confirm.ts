@@ -37,8 +37,10 @@ export async function askYesOrNo(question: string): Promise<boolean> {
   return YES.test(await ask(`${question} [y/n]`, (line) => YES.test(line) || NO.test(line)));
 }
 
+export const wouldAsk = ({ yes }: { readonly yes?: boolean | undefined }): boolean => !yes && process.stdin.isTTY;
+
 /** Throws unless the user agrees. With --yes or in a script, it goes ahead unasked. @throws PeerError CANCELLED */
 export async function confirm(question: string, { yes }: { readonly yes?: boolean | undefined }): Promise<void> {
-  if (yes || !process.stdin.isTTY) return;
+  if (!wouldAsk({ yes })) return;
   if (!(await agrees(question))) throw new PeerError('CANCELLED', 'nothing was changed');
 }

@@ -58,5 +58,6 @@ export function addStartOptions(command: Command): Command {
       '--reset <setting>',
       'Reset a saved setting: folders, name, cache, speaker, sound-card, cloud-files, tag-encoding or all (repeatable)',
       collect,
-    );
+    )
+    .option('-y, --yes', "Don't ask before sharing a whole home folder");
 }

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { FolderJson } from '../../lib/api/computer.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
-import { confirm } from '../confirm.ts';
+import { confirmHomeFolder } from '../confirm-home.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { heldSongsIn } from '../output/left-out.ts';
@@ -48,10 +48,12 @@ export async function list(options: FolderOptions): Promise<void> {
 
 export async function add(typed: string, options: FolderOptions): Promise<void> {
   const body = { path: pathOf(typed) };
-  const client = await Client.local(dataFolder(options));
-  const { label, containsHome } = await client.api('POST /api/folders/browse', { body });
-  if (containsHome)
-    await confirm('This shares every audio file in your home folder, including private recordings. Continue?', options);
+  const data = dataFolder(options);
+  const client = await Client.local(data);
+  const { label, places } = await client.api('POST /api/folders/browse', { body });
+  // The peer may run as another user.
+  const home = places.find(({ kind }) => kind === 'home')?.path;
+  await confirmHomeFolder([body.path], { data, home, yes: options.yes });
 
   const folders = await client.api('POST /api/folders/add', { body });
   if (options.json) return print(JSON.stringify(folders));

@@ -10,6 +10,7 @@ import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
+import { confirmHomeFolder } from '../confirm-home.ts';
 import { connectToDemo } from '../demo/channel.ts';
 import { endProcess, stopBackgroundCompilers } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
@@ -54,6 +55,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
   let onStopRequest = (): void => undefined;
   const stopRequested = new Promise<void>((resolve) => (onStopRequest = resolve));
   onShareFound(startLauncher);
+  await confirmHomeFolder(folders, { data: parsed.data, yes: options.yes });
   const demo = connectToDemo();
   let onRestartRequest = (): void => undefined;
   const peerOptions: PeerOptions = {

@@ -32,6 +32,7 @@ export interface StartOptions extends DataOptions {
   readonly soundCard?: string;
   readonly cloudFiles?: boolean;
   readonly reset?: readonly string[];
+  readonly yes?: boolean;
   readonly json?: boolean;
 }
 

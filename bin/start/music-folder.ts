@@ -1,8 +1,9 @@
 // Finds the folder that this system calls Music, wherever it is and in whatever language.
-import { readFile, realpath } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { dirname, isAbsolute, join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { type PowerShell, runPowerShell } from '../../lib/system/powershell.ts';
+import { containsFolder } from '../../storage/gate/contains-folder.ts';
 import { lookUpFolder } from '../../storage/gate/look-up.ts';
 
 export interface Desktop {
@@ -28,7 +29,7 @@ export async function musicFolder(desktop: Desktop = thisDesktop()): Promise<str
   const folder = (await configuredFolder(desktop)) ?? join(home, 'Music');
   const identity = await lookUpFolder(folder, { isPatient: true });
   // a desktop that has no music folder names the home folder itself
-  return typeof identity === 'string' && !(await containsHome(identity, home)) ? folder : undefined;
+  return typeof identity === 'string' && !(await containsFolder(folder, { inner: home })) ? folder : undefined;
 }
 
 /** Windows users can move their Music folder, to another drive or into OneDrive. Linux desktops translate its name. */
@@ -46,14 +47,4 @@ function namedIn(dirs: string, home: string): string | undefined {
   if (text === undefined) return undefined;
   const path = text.replace(/^\$HOME(?=\/|$)/, () => home.replaceAll('\\', '\\\\')).replaceAll(/\\(.)/g, '$1');
   return isAbsolute(path) ? path : undefined;
-}
-
-/** Compares what the disk says and not the paths: links, dots, slashes and upper case give one folder many paths. */
-async function containsHome(identity: string, home: string): Promise<boolean> {
-  let path = await realpath(home).catch(() => home);
-  while (true) {
-    if ((await lookUpFolder(path, { isPatient: true })) === identity) return true;
-    if (path === dirname(path)) return false;
-    path = dirname(path);
-  }
 }

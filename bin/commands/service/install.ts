@@ -4,6 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { lookUpFolder, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import type { Client } from '../../client.ts';
+import { confirmHomeFolder } from '../../confirm-home.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
 import { print } from '../../output/print.ts';
@@ -48,6 +49,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   const earlier = await findInstalled(account);
   if (earlier && earlier.service.kind !== service.kind) throw conflictWith(earlier.service, account);
   await service.checkAccess();
+  await confirmHomeFolder(folders, { data, home: account.home, yes: options.yes });
 
   const wasRunning = await stopEarlier(earlier);
   const hasStopped = await stopPeer(data);

@@ -291,5 +291,12 @@ async function readOrMake(folder: string, name: string, make: () => string): Pro
   }
 }
 
+/** The music folders of the last run, read without creating anything. None if the file is missing or damaged, which `open` deals with. */
+export async function savedFolders(folder: string): Promise<string[]> {
+  const path = join(folder, SETTINGS);
+  const stored = await readFile(path).then((bytes) => parseSettings(path, readUnicode(bytes))).catch(() => undefined);
+  return [...(stored?.start?.folders ?? []), ...(stored?.start?.addedFolders ?? [])];
+}
+
 /** Private to the user: both the identity and a closed network's key are secrets. */
 const replace = (folder: string, name: string, text: string): Promise<void> => saveFile(join(folder, name), text);

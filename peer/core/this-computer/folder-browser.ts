@@ -6,10 +6,10 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { containsFolder } from '../../../storage/gate/contains-folder.ts';
 import { entriesOf } from '../../../storage/gate/entries.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { lookUpFolder, lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
-import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
 
 /** @throws PeerError BAD_USAGE */
@@ -96,7 +96,6 @@ export async function browse(
   );
   const names = folders.map(({ name }) => name).sort(new Intl.Collator(undefined, { numeric: true }).compare);
 
-  const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);
   return {
     path,
     label: displayPath(path),
@@ -104,7 +103,7 @@ export async function browse(
     folders: names.slice(0, BROWSED_FOLDERS_MAX).map((name) => ({ path: join(path, name), name: displayPath(name) })),
     moreFolders: Math.max(0, names.length - BROWSED_FOLDERS_MAX),
     audioFiles: entries.filter((entry) => entry.isFile()).length,
-    containsHome: realPath === realHome || isBelow(realHome, realPath),
+    containsHome: await containsFolder(path, { inner: home }),
     places: shortcuts,
   };
 }

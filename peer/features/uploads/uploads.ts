@@ -9,6 +9,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
 import { hasBackupName } from '../../../storage/disks/backup-root.ts';
+import { containsFolder } from '../../../storage/gate/contains-folder.ts';
 import { mkdir, realpath } from '../../../storage/gate/fs.ts';
 import { LongRequests } from '../../recovery/long-requests.ts';
 import { type Outcome, shownName, stoppedBy } from '../../recovery/outcome.ts';
@@ -145,7 +146,7 @@ export class MusicUploads {
         reason: 'insideBackup',
       });
     const folder = await writableFolder(typed);
-    if (await isWithin(homedir(), [folder]))
+    if (await containsFolder(folder, { inner: homedir() }))
       throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it', {
         reason: 'wholeHome',
       });

@@ -1,21 +1,21 @@
 // The trash as the API shows it.
 import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { DeletedSong } from '../copies/trash/deleted-song.ts';
+import { type DeletedSong, hasCopy } from '../copies/trash/deleted-song.ts';
 import { searchTrash } from './trash-search.ts';
 import type { UndoneSong } from './undone-uploads.ts';
 
 interface Context {
   readonly library: Library;
   readonly isOnline: (peer: PeerId) => boolean;
+  /** The names of the other computers that have to empty the trash of a song. */
+  readonly othersToEmpty: (song: SongId) => string[];
   readonly search?: string | undefined;
   /** The songs of undone uploads. Undoing an upload also records deletions, which are hidden in favour of these. */
   readonly uploaded: readonly UndoneSong[];
   readonly page: <T>(songs: readonly T[]) => readonly T[];
 }
-
-const hasCopy = ({ copiers, isUnplugged = false }: DeletedSong): boolean => copiers.length > 0 || isUnplugged;
 
 function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJson {
   const { id, deletedAtMs, bytes, copiers, vanished, isLeftOut, wipedTags: tags } = song;
@@ -83,6 +83,9 @@ export function toTrashJson(all: readonly DeletedSong[], context: Context): Tras
   return {
     total: uploaded.length + deleted.length,
     withCopy: uploaded.length + deleted.filter(hasCopy).length,
-    songs: page.map((song) => ('copy' in song ? song : toJson(song, context))),
+    songs: page.map((song) => {
+      const deletedOn = context.othersToEmpty(song.id as SongId);
+      return { ...('copy' in song ? song : toJson(song, context)), ...(deletedOn.length > 0 && { deletedOn }) };
+    }),
   };
 }

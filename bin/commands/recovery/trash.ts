@@ -1,6 +1,6 @@
 // Finds recently deleted songs, and deletes their copies permanently.
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
-import { emptyListedTrash, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
+import { emptyListedTrash, leftElsewhere, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { searchTrash } from '../../../peer/recovery/trash-search.ts';
 import { Client } from '../../client.ts';
@@ -26,6 +26,16 @@ export async function deletedSongs(client: Client, words: readonly string[]): Pr
   );
 }
 
+function leftElsewhereText(songs: readonly DeletedSongJson[]): string | undefined {
+  const left = leftElsewhere(songs);
+  if (!left) return undefined;
+  const computers = printable(left.deletedOn.join(' and '));
+  return (
+    `In an open house, other computers and their disks keep the ${plural(left.songs, 'song')} deleted on ${computers}. ` +
+    `To delete those copies too, empty the trash on ${computers}.`
+  );
+}
+
 export async function emptyTrash(
   words: readonly string[],
   options: DataOptions & { readonly yes?: boolean; readonly json?: boolean },
@@ -36,22 +46,22 @@ export async function emptyTrash(
   // A backup disk holds on to the songs of a mass deletion, even after the trash has stopped listing them.
   const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
   const heldText = plural(held, disks.some(({ heldLeftOut }) => heldLeftOut) ? 'song' : 'deleted song');
+  const stays = leftElsewhereText(songs);
 
   if (songs.length > 0) {
     const output = options.json ? process.stderr : process.stdout;
     if (!options.json || (process.stdin.isTTY && !options.yes))
       output.write(`${deletedSongsText(songs, lookOf(output))}\n\n`);
-    const where = disks.length > 0 ? 'all computers and backup disks' : 'all computers';
+    const everywhere = disks.length > 0 ? 'all computers and backup disks' : 'all computers';
+    const where = stays ? 'this computer and its disks' : everywhere;
     const more = held > songs.length ? ` The disks will lose all ${heldText} that they still keep.` : '';
-    await confirm(`Permanently delete the copies of ${plural(songs.length, 'song')} from ${where}?${more}`, options);
+    const question = `Permanently delete the copies of ${plural(songs.length, 'song')} from ${where}?`;
+    await confirm(question + (stays ? ` ${stays}` : more), options);
   } else if (disks.length > 0)
     await confirm(`Permanently remove ${held > 0 ? heldText : 'any deleted songs'} from the backup disks?`, options);
 
   const result = await (words.length > 0 ? removeFromTrash : emptyListedTrash)(client, songs);
   const line = songs.length > 0 ? `Removed ${plural(result.removed, 'song')} from the trash` : 'The trash is empty';
-  tellWritten(
-    options,
-    { ...result, songs },
-    held > 0 ? `${line}. The backup disks will remove their deleted songs` : line,
-  );
+  const note = stays ?? (held > 0 ? 'The backup disks will remove their deleted songs' : undefined);
+  tellWritten(options, { ...result, songs }, note ? `${line}. ${note}` : line);
 }

@@ -23,6 +23,8 @@ export interface DeletedSong {
   readonly wipedTags?: FileDescription['tags'] | undefined;
 }
 
+export const hasCopy = ({ copiers, isUnplugged = false }: DeletedSong): boolean => copiers.length > 0 || isUnplugged;
+
 export type DeletedFile = GoneFile & Deletion;
 
 /** Records of a file that are this close in time describe one deletion. Release 0.3 may add a record of its own when it

@@ -12,7 +12,7 @@
 // A song was "left out" if its file wasn't deleted, but a rule of the scanner now skips it, or its music folder is no
 // longer shared. People read "no longer shared" for both.
 import { setImmediate } from 'node:timers/promises';
-import type { FileId, PayloadId, SongId } from '../../../lib/ids.ts';
+import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { type FileDescription, isGoneKey, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -28,6 +28,7 @@ import {
   type DeletedSong,
   deletionsOf,
   describeDeleted,
+  hasCopy,
   recordsOf,
   wasLeftOut,
 } from './deleted-song.ts';
@@ -100,13 +101,15 @@ export class Trash {
     // A song is in the trash either for the files that had its wiped tags, or because all of its files are gone.
     const wiped = this.#wipedFilesOf(library, id);
     const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
-    const times = files
-      .filter((file) => this.isRestorable(file))
-      .map((file) => this.#startRetentionAndGetTime(file).atMs);
+    const restorable = files.filter((file) => this.isRestorable(file));
+    const times = restorable.map((file) => this.#startRetentionAndGetTime(file).atMs);
     if (times.length === 0) return undefined;
 
     const isUnplugged = files.some(({ payload }) => this.#options.isUnplugged?.(payload));
     const song = { ...describeDeleted(library, id, files, Math.max(...times)), ...(isUnplugged && { isUnplugged }) };
+    // Ignoring another computer's emptying only serves to keep copies, so without any the song is gone here too.
+    if (!hasCopy(song) && restorable.every((file) => this.#emptyings.hasAnywhere(file))) return undefined;
+
     if (this.#leftOutSongs.has(id)) return { ...song, isLeftOut: true };
     return wiped.length > 0 ? { ...song, wipedTags: this.#wipedTagFiles.get(id)?.[0]?.tags } : song;
   }
@@ -119,6 +122,17 @@ export class Trash {
 
   isEmptied(deletion: Deletion): boolean {
     return this.#emptyings.has(deletion);
+  }
+
+  /** The other computers on which the trash has to be emptied before all copies of a song are deleted. There are none
+   *  in a private house. */
+  othersToEmpty(song: SongId): PeerId[] {
+    const { catalog, isOpenHouse, self } = this.#options;
+    if (!isOpenHouse || !catalog.current) return [];
+    const deleters = recordsOf(catalog.current, song)
+      .filter((file) => this.isRestorable(file))
+      .map((file) => this.#emptyings.deletersOf(file));
+    return [...new Set(deleters.filter((some) => !some.includes(self)).flat())];
   }
 
   /** Whether the file of an undone upload has neither expired nor been emptied. The first call starts its 30 days. */
@@ -155,29 +169,33 @@ export class Trash {
     return ages.length === 0 ? undefined : Math.min(...ages);
   }
 
-  /** Makes every computer delete its copies of the songs that are listed here. Offline ones do so when they return. */
+  /** Deletes the copies of the songs that are listed here. ./emptyings.ts decides which other computers do the same.
+   *  Offline ones do so when they return. */
   async empty(): Promise<Acknowledgement> {
-    const records = await this.#listedRecords();
-    return this.#writeEmptying(this.#emptyings.changesForAll([...records, ...this.#expiredRecords()]));
+    const records = [...(await this.#listedRecords()), ...this.#unlistedRecords()];
+    return this.#writeEmptying(this.#emptyings.changesForAll(records));
   }
 
   /** Like `empty`, for those of these songs that are listed. */
   async remove(
     songs: readonly SongId[],
-  ): Promise<{ readonly acknowledged: Acknowledgement; readonly removed: number }> {
+  ): Promise<{ readonly acknowledged: Acknowledgement; readonly removed: ReadonlySet<SongId> }> {
     const chosen = new Set(songs);
     const records = (await this.#listedRecords()).filter(({ song }) => chosen.has(song));
     const changes = this.#emptyings.changesFor(records);
     const acknowledged = changes.length > 0 ? await this.#writeEmptying(changes) : 'replicated';
-    return { acknowledged, removed: new Set(records.map(({ song }) => song)).size };
+    return { acknowledged, removed: new Set(records.map(({ song }) => song)) };
   }
 
-  /** The deletions that are no longer listed, but whose songs are still stored outside the cache. */
-  #expiredRecords(): DeletedFile[] {
+  /** The deletions that are no longer listed, but whose songs may still be stored outside the cache: they have expired,
+   *  or were emptied by a computer that others ignore. */
+  #unlistedRecords(): DeletedFile[] {
     const { catalog, outlastsTrash } = this.#options;
     const library = catalog.current;
     const records = library ? [...library.holders.deletedAudios()].flatMap((song) => deletionsOf(library, song)) : [];
-    return records.filter((record) => !this.isRestorable(record) && outlastsTrash?.(record.payload));
+    return records.filter((record) =>
+      this.isRestorable(record) ? this.#emptyings.hasAnywhere(record) : outlastsTrash?.(record.payload),
+    );
   }
 
   /** The deletion records of the songs in the trash, once the catalog and the reviews are up to date. */

@@ -157,6 +157,7 @@ function openTrash(
   const { cache, replica, catalog, shutdown, trouble } = context;
   const trash = new Trash({
     ...context,
+    isOpenHouse: context.network.open,
     isUnplugged: (payload) => isUnplugged(disks(), payload),
     cache: {
       has: (payload) => cache.chunks.has(payload) || isOnDisk(disks(), payload),

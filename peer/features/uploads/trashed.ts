@@ -72,16 +72,17 @@ export class TrashedUploads {
   }
 
   /** Deletes songs for good. A computer that is offline does so later, when it sees that they were emptied from the
-   *  trash.
-   *  @returns the songs that were in the trash */
+   *  trash. In an open house, only this computer's own are deleted.
+   *  @returns the songs that have left the trash */
   async discard(songs: readonly SongId[] | 'all'): Promise<SongId[]> {
     await this.#update();
     const chosen = new Set(songs === 'all' ? [...this.#lists.values()].flat().map(({ id }) => id) : songs);
+    const { core } = this.#context;
     const online = await this.#computers();
     const discarded: SongId[] = [];
     for (const [peer, list] of this.#lists) {
       const ids = list.flatMap(({ id }) => (chosen.has(id) ? id : []));
-      if (ids.length === 0) continue;
+      if (ids.length === 0 || (core.open && peer !== core.id)) continue;
       if (online.includes(peer)) await (await this.#receiverOf(peer)).discard(ids);
       this.#lists.set(
         peer,

@@ -114,7 +114,7 @@ export class MusicUploads {
   }
 
   handlers(): ReturnType<typeof handlersOf> {
-    return handlersOf(this.#local);
+    return handlersOf(this.#local, this.#context.core);
   }
 
   async setting(): Promise<InboxSettingJson> {

@@ -2,6 +2,7 @@
 import type { recoveryRoutes } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../recovery/backup/automatic.ts';
+import { shownName } from '../../recovery/outcome.ts';
 import { toTrashJson } from '../../recovery/trash-json.ts';
 import { disposition } from '../audio.ts';
 import { viewerOf } from '../auth/viewers.ts';
@@ -20,6 +21,7 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
       library,
       uploaded,
       isOnline: members.isOnline,
+      othersToEmpty: (song) => trash.othersToEmpty(song).map((peer) => shownName(members, peer)),
       search: query.q,
       page: (songs) => pageOf(songs, query),
     });
@@ -32,11 +34,14 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
 
   'POST /api/trash/remove': async ({ body, core }) => {
     const { trash } = await core.session();
-    const uploaded = new Set(await core.hooks.uploadsInTrash.trashed.discard(body.songs));
-    // A song of an undone upload that is also in the ordinary trash is counted once.
-    for (const { id } of trash.songs) uploaded.delete(id);
+    const uploaded = await core.hooks.uploadsInTrash.trashed.discard(body.songs);
     const { acknowledged, removed } = await trash.remove(body.songs);
-    return { acknowledged, removed: removed + uploaded.size };
+
+    // A song of an undone upload may also be in the ordinary trash.
+    const gone = new Set([...uploaded, ...removed]);
+    // One that another computer keeps is still listed.
+    for (const { id } of await core.hooks.uploadsInTrash.trashed.known()) gone.delete(id);
+    return { acknowledged, removed: gone.size };
   },
 
   'POST /api/trash/put-back': ({ body, core }) => core.putBack.run(body.songs),

@@ -74,6 +74,22 @@ t.test('a song that is deleted while the question is open stays in the trash', a
   t.strictSame(await trashOf(laptop.api), ['Scales']);
 });
 
+t.test("a visitor's computer empties only its own trash, and says so", async (t) => {
+  const nas = await computer(t, 'nas');
+  const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
+  const visitor = await computer(t, 'visitor');
+  await eventually(() => trashOf(visitor.api), ['Diary', 'Heron', 'Punt']);
+  const { stdout } = await visitor.run('empty-trash');
+  t.match(stdout, /Removed 3 songs.*keep the 3 songs deleted on laptop.*empty the trash on laptop/s);
+  await settled(nas, laptop, visitor);
+  t.strictSame(await trashOf(visitor.api), []);
+  t.strictSame(await trashOf(nas.api), ['Diary', 'Heron', 'Punt']);
+  await checkAlbumRestores();
+
+  t.notMatch((await laptop.run('empty-trash')).stdout, /open house/);
+  t.equal(...(await eventually(() => copiesIn(nas), 1)));
+});
+
 t.test('release 0.9 keeps the rest of the trash', { skip: releasedMissing() }, async (t) => {
   const nas = await home(t);
   const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];

@@ -217,13 +217,16 @@ t.test("another computer's page undoes an upload, but only with the uploader's k
   t.match(await undo(done, laptop), { songs: 5 });
   await eventually(deletions, 5);
   const songs = await idsOf('Sun');
+  t.match(await laptop.run('empty-trash', 'sun'), { stdout: /Removed 0 songs.* keep the 5 songs deleted on nas/s });
   await nas.peer.stop();
   await eventually(async () => (await undo(done, laptop)).obstacle, { reason: 'offline', computer: 'nas' });
   t.match(await putBack(songs, laptop), stoppedBy('offline'));
   await laptop.api.post('trash/empty', {});
-  t.equal(await kept(), 5);
   nas = await computer(suite, 'nas', nas, { cacheBytes: 0 });
-  t.same(...(await eventually(kept, 0)), 'a computer that was offline empties its trash when it returns');
+  await settled(nas, laptop);
+  t.equal(await kept(), 5, "in an open house, another computer can't erase them");
+  await nas.api.post('trash/empty', {});
+  t.equal(await kept(), 0);
 });
 
 t.test('in a private house, the uploader and owners may undo an upload, which is no mass deletion', async (t) => {

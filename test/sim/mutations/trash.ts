@@ -11,6 +11,14 @@ export const TRASH_FAULTS: readonly Mutation[] = [
     trace,
   },
   {
+    name: 'visitor-empties-trash',
+    why: "Any computer in an open house can erase the other computers' copies of deleted songs.",
+    patches: [
+      { file: 'peer/copies/trash/emptyings.js', find: 'this.deletersOf(deletion).includes(origin)', replace: 'true' },
+    ],
+    trace: { file: 'recovery/trash', claim: 'in an open house, only this computer or the one that deleted a song' },
+  },
+  {
     name: 'blank-search-empties-trash',
     why: 'Search terms without any word, such as an unset shell variable, empty the whole trash.',
     patches: [{ file: 'peer/recovery/trash-search.js', find: 'wordsOf(typed).words.length === 0', replace: 'false' }],

@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { decode, encode } from '../../../lib/codec.ts';
 import { contentId, type FileId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
-import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
+import { descriptionKey, encodeHolding, type FileDescription, holdingKey } from '../../../lib/music/song.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
 import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
@@ -65,14 +65,20 @@ async function computerWith(t: Test, files: readonly FileDescription[], unlisted
   };
   const announce = (file: FileDescription): RegisterChange[] =>
     apply(OWNER, { key: descriptionKey(file), value: encodeHolding(file) });
-  for (const file of files) announce(file);
+  for (const file of files) {
+    if (file.goneAtMs !== undefined) apply(OWNER, { key: holdingKey(file.song, file.file), value: null });
+    announce(file);
+  }
   for (const [song, some] of groupBySong(files)) putFiles(library, song, some);
 
+  let isOpenHouse = false;
   let seen: SeenDeletions;
   let trash: Trash;
   const start = async (): Promise<void> => {
     seen = await SeenDeletions.open(database, { clock, onError });
     trash = new Trash({
+      self: HERE,
+      isOpenHouse,
       clock,
       store,
       catalog: { current: library, complete: async () => {}, settled: async () => {}, holdingsOf: async () => [] },
@@ -112,8 +118,22 @@ async function computerWith(t: Test, files: readonly FileDescription[], unlisted
       putFiles(library, record.song, [record]);
       return receive([...apply(OWNER, { key: descriptionKey(live(title)), value: null }), ...announce(record)]);
     },
-    learnEmptying: (other: Registers): Promise<void> =>
-      receive(other.all().flatMap((operation) => (operation.origin === HERE ? apply(ATTIC, operation) : []))),
+    learnEmptying: (other: Registers, origin = ATTIC): Promise<void> =>
+      receive(other.all().flatMap((operation) => (operation.origin === HERE ? apply(origin, operation) : []))),
+    /** Receives a record from a computer that never had the file, as when it names a replacement. */
+    learnRecord: (record: FileDescription, origin: PeerId): Promise<void> => {
+      const own = files
+        .filter(({ song }) => song === record.song)
+        .map((description) => ({ origin: OWNER, description }));
+      library.put(record.song, [...own, { origin, description: record }]);
+      return receive(apply(origin, { key: descriptionKey(record), value: encodeHolding(record) }));
+    },
+    announceCopy: (title: string): void => library.holders.setCopy(live(title).payload, HERE, [live(title).file]),
+    setHouse: async (kind: 'open' | 'private'): Promise<void> => {
+      isOpenHouse = kind === 'open';
+      await seen.close();
+      await start();
+    },
     dropCopy: (title: string) => cache.delete(audioOf(title).payload),
     restart: async (whileStopped: () => unknown = () => {}): Promise<void> => {
       await seen.close();
@@ -178,6 +198,78 @@ t.test('emptying takes exactly the songs that were listed, whatever the clocks s
     await learnDeletion('Fast clock', NOW - 1);
     t.ok(listed().includes('Fast clock'), 'a song that is deleted again is in the trash again');
   });
+});
+
+/** A computer in an open house with a copy of a deleted song, and the registers of another that has emptied it. */
+async function openHouse(t: Test) {
+  const other = await computerWith(t, [deleted('Heron')]);
+  await other.setHouse('open');
+  await other.trash().empty();
+  t.strictSame(other.copies(), [], 'a computer deletes its own copies');
+
+  const here = await computerWith(t, [deleted('Heron')]);
+  here.announceCopy('Heron');
+  await here.setHouse('open');
+  // Backup disks and undone uploads ask the same question as the cache.
+  const state = () => [
+    here.listed(),
+    here.copies(),
+    here.trash().isEmptied({ song: contentId('Heron'), goneAtMs: NOW - HOUR_MS }),
+  ];
+  return { ...here, emptied: other.store, state };
+}
+
+const KEPT = [['Heron'], ['Heron'], false];
+const ERASED = [[], [], true];
+
+t.test('in an open house, only this computer or the one that deleted a song can erase its copy', async (t) => {
+  const { trash, emptied, learnEmptying, emptyByTime, restart, state } = await openHouse(t);
+  await learnEmptying(emptied, ATTIC);
+  await emptyByTime(NOW, ATTIC);
+  t.strictSame(state(), KEPT);
+  await restart();
+  t.strictSame(state(), KEPT);
+  t.strictSame(trash().othersToEmpty(contentId('Heron')), [OWNER]);
+  await learnEmptying(emptied, OWNER);
+  t.strictSame(state(), ERASED);
+});
+
+t.test("writing a record of somebody else's deletion gives a computer no say in it", async (t) => {
+  const { emptied, learnEmptying, learnRecord, state } = await openHouse(t);
+  await learnRecord({ ...deleted('Heron'), successor: contentId<SongId>('Remaster') }, ATTIC);
+  await learnEmptying(emptied, ATTIC);
+  t.strictSame(state(), KEPT);
+  await learnEmptying(emptied, OWNER);
+  t.strictSame(state(), ERASED);
+});
+
+t.test("the record of an outdated copy doesn't keep a song that its computer has emptied", async (t) => {
+  const outdated = deleted('Heron', NOW - DAY_MS);
+  const other = await computerWith(t, [deleted('Heron'), { ...outdated, file: contentId<FileId>('earlier tags') }]);
+  await other.trash().empty();
+  const { learnEmptying, learnRecord, state } = await openHouse(t);
+  await learnRecord(outdated, ATTIC);
+  await learnEmptying(other.store, OWNER);
+  t.strictSame(state(), ERASED);
+});
+
+t.test("making the house private doesn't carry out a visitor's emptying", async (t) => {
+  const { trash, emptied, learnEmptying, setHouse, state } = await openHouse(t);
+  await learnEmptying(emptied, ATTIC);
+  await setHouse('private');
+  t.strictSame(state(), KEPT);
+  t.strictSame(trash().othersToEmpty(contentId('Heron')), []);
+  await trash().empty();
+  t.strictSame(state(), ERASED);
+});
+
+t.test('a song whose copies an earlier release has erased stays out of the trash', async (t) => {
+  const other = await computerWith(t, [deleted('Heron')]);
+  await other.trash().empty();
+  const { listed, copies, learnEmptying, setHouse } = await computerWith(t, [deleted('Heron'), deleted('Punt')]);
+  await learnEmptying(other.store, ATTIC);
+  await setHouse('open');
+  t.strictSame([listed(), copies()], [['Punt'], ['Punt']]);
 });
 
 t.test('an earlier emptying never takes a song that is deleted with a slow clock', async (t) => {

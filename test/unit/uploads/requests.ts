@@ -81,7 +81,7 @@ function connect({ call: [name, ...args], result }: Exchange, { isApart = false 
     calls.push([name, ...received]);
     return result;
   };
-  const handlers = handlersOf({ [name]: receive } as unknown as Receiver);
+  const handlers = handlersOf({ [name]: receive } as unknown as Receiver, { open: false });
   const send = async (method: string, params: unknown) => {
     wire.push(encode([method, params]));
     return guarded(handlers.get(method) as Method, () => isApart)(params, { peer: PEER } as Parameters<Handler>[1]);
@@ -129,5 +129,15 @@ t.test("malformed parameters are refused, and a newer version's extra ones are i
     if (params.length > 0) await t.rejects(send(method, params.with(0, -1)), { code: 'BAD_MESSAGE' });
     await send(method, [...params, 'more']);
     t.strictSame(calls, [one.call]);
+  }
+});
+
+t.test("in an open house, another computer can't delete the files of undone uploads", async (t) => {
+  const discarded: SongId[] = [];
+  const receiver = { discard: async (songs: SongId[]) => void discarded.push(...songs) } as unknown as Receiver;
+  for (const open of [true, false]) {
+    const { handler } = handlersOf(receiver, { open }).get('upload-discard') as Method;
+    await handler([packed(`["${SONG}"]`)], { peer: PEER } as Parameters<Handler>[1]);
+    t.strictSame(discarded, open ? [] : [SONG]);
   }
 });

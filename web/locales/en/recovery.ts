@@ -54,6 +54,10 @@ export const recovery = {
   emptyTitle: 'Empty the trash?',
   emptyMore: (songs: number): string =>
     `${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
+  emptyHere: (songs: number): string =>
+    `${common.songs(songs)} will be permanently deleted from this computer and its disks.`,
+  leftElsewhere: (songs: number, computers: string): string =>
+    `In an open house, other computers and their disks keep the ${common.songs(songs)} deleted on ${computers}. To delete those copies too, empty the trash on ${computers}.`,
 
   files,
   songsInFiles: (songs: number, count: number): string => `${common.songs(songs)} in ${files(count)}`,

@@ -57,6 +57,9 @@ export const recovery: Texts['recovery'] = {
   emptyTitle: '¿Vaciar la papelera?',
   emptyMore: (songs) =>
     `Vas a eliminar definitivamente ${common.songs(songs)} de todos tus ordenadores. No se puede deshacer.`,
+  emptyHere: (songs) => `Vas a eliminar definitivamente ${common.songs(songs)} de este ordenador y de sus discos.`,
+  leftElsewhere: (songs, computers) =>
+    `En una casa abierta, los demás ordenadores y sus discos conservan lo que se eliminó en ${computers} (${common.songs(songs)}). Para eliminar también esas copias, vacía la papelera en ${computers}.`,
 
   files,
   songsInFiles: (songs, count) => `${common.songs(songs)} en ${files(count)}`,

@@ -1,7 +1,7 @@
 // Lists the songs whose copies are about to be deleted, and asks for confirmation.
 import type { VNode } from 'preact';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
-import { emptyListedTrash, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
+import { emptyListedTrash, leftElsewhere, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
 import { houseDisks } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
@@ -11,14 +11,19 @@ import { backupDisks, recovery as words } from '../../locales/later-texts.ts';
 
 const LISTED_MAX = 1_000;
 
+function consequences(songs: readonly DeletedSongJson[]): string {
+  const left = leftElsewhere(songs);
+  if (left) return `${words.emptyHere(songs.length)} ${words.leftElsewhere(left.songs, left.deletedOn.join(', '))}`;
+  return words.emptyMore(songs.length) + (houseDisks.value.length > 0 ? ` ${backupDisks.emptyMore}` : '');
+}
+
 export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = false } = {}): void {
   const lines = songs
     .slice(0, LISTED_MAX)
     .map(({ title, artist, album }) => [title, artist, album].filter(Boolean).join(' · '));
-  const onDisks = houseDisks.value.length > 0 ? ` ${backupDisks.emptyMore}` : '';
   askToConfirm({
     title: isWholeTrash ? words.emptyTitle : words.deleteTitle,
-    text: isWholeTrash && songs.length === 0 ? backupDisks.emptyHeld : words.emptyMore(songs.length) + onDisks,
+    text: isWholeTrash && songs.length === 0 ? backupDisks.emptyHeld : consequences(songs),
     items: songs.length > LISTED_MAX ? [...lines, words.more(songs.length - LISTED_MAX)] : lines,
     action: isWholeTrash ? words.empty : words.delete,
     act: () => (isWholeTrash ? emptyListedTrash : removeFromTrash)({ api }, songs),

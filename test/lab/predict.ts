@@ -27,12 +27,6 @@ export function contradictions(log: readonly Event[], people: ReadonlyMap<string
       // before anything was acknowledged there may be nothing
       const may = new Set<boolean | undefined>(words.slice(Math.max(0, last)).map(({ deleted }) => deleted));
       if (last < 0) may.add(undefined);
-      if (isTimed(key)) {
-        // A host whose action has lost repeats the later one for older releases.
-        const own = words[Math.max(0, last)] as Word;
-        const everybody = [...people.values()].flatMap((person) => person.record.get(key) ?? []);
-        for (const word of everybody) if (!isBefore(word, own)) may.add(word.deleted);
-      }
       const event = found.get(`${origin} ${key}`);
       const is = event && event.deleted === true;
       if (!may.has(is)) wrong.push(`${key} of ${origin} is ${said(is)}, and should be ${[...may].map(said).join(' or ')}`);

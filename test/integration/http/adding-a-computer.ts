@@ -12,10 +12,9 @@ import type { Peer } from '../../../peer/peer.ts';
 import { ACCOUNT_PASSWORD, PASSWORD_KEY } from '../../../peer/user-data/accounts/account-records.ts';
 import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { FIFTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { computerOf, contentsOf } from '../../fixtures/houses/two-houses.ts';
-import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const ANNA = { name: 'Anna', password: PASSWORD };
 const host = '127.0.0.1';
@@ -130,13 +129,4 @@ t.test('attempts are limited, and those that succeed are not counted', async (t)
   for (let i = 0; i < JOIN_ATTEMPTS.perAddress; i++)
     t.match(await asMachine(kitchen, '/api/join-attempts', { name: 'Anna', request: 'nonsense' }), { status: 400 });
   t.equal(await ask(kitchen), 'BUSY');
-});
-
-t.test('an older release is not sent the password', { skip: releasedMissing() }, async (t) => {
-  const { music, data } = await home(t);
-  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const old = await startProgram(t, releasedProgram(FIFTH), [music, '--data', data, ...network]);
-  const { port, has } = await capture(t, Number(new URL(old.http).port));
-  await t.rejects(fetchCode({ host, port }, ANNA), /older version.*join code/);
-  t.strictSame(['Anna', PASSWORD].map(has), [true, false]);
 });

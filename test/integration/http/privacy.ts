@@ -232,19 +232,8 @@ t.test("a guest cannot read the party's invitation", async (t) => {
   t.type((await as.Ben.ask('GET /api/party')).json.link, 'string');
 });
 
-t.test('another computer enforces the settings too, and is reported while it has not announced that', async (t) => {
+t.test('another computer enforces the settings too', async (t) => {
   const attic = await joined(t, peer, { name: 'attic' });
-  const older = async (): Promise<string[]> =>
-    (await as.Anna.ask('GET /api/privacy', { query: { profile: 'Anna' } })).json.olderComputers.map(
-      ({ name }: { name: string }) => name,
-    );
-  const { replica } = await peer.core.session();
-  await until(
-    'it has announced support',
-    SOON_MS,
-    older,
-    ({ length }) => length === 0 && replica.origins.has(attic.core.id),
-  );
   const { pass } = (await as.Ben.ask('GET /api/machines')).json;
   const there = await until(
     'it has the playlists',
@@ -254,12 +243,16 @@ t.test('another computer enforces the settings too, and is reported while it has
   );
   t.notOk(there.value.includes(SECRET.name));
 
-  await (await attic.core.session()).replica.write([{ key: 'holding/feature/privacy', value: null }]);
-  await until('it looks like an older version', SOON_MS, older, ({ length }) => length === 1);
+  // Without this register, release 0.9 warns that the computer shows private data.
+  const announcers = async (): Promise<string[]> => {
+    const origins: string[] = [];
+    for await (const winners of (await peer.core.session()).store.registers('holding/feature/privacy'))
+      origins.push(...winners.map(({ origin }) => origin));
+    return origins;
+  };
+  await until('it has announced that', SOON_MS, announcers, (origins) => origins.includes(attic.core.id));
   await attic.stop();
-  t.same(await older(), ['attic'], 'while it is offline too');
   await peer.core.forget(attic.core.id);
-  await until('it is forgotten', SOON_MS, older, ({ length }) => length === 0);
 });
 
 t.test("nobody else can see or apply someone's import, or import for them", async (t) => {

@@ -225,7 +225,7 @@ t.test('gains are decibels, with any unit or none', async (t) => {
 });
 
 t.test('texts are read in every encoding of ID3', async (t) => {
-  const name = 'Márta Ørn';
+  const name = 'Märta Sjögren';
   const bigEndian = Buffer.from(name, 'utf16le').swap16();
   const encodings = [
     latin1(name),

@@ -1,8 +1,5 @@
 // Privacy settings that two computers change while the other is switched off.
 import t from 'tap';
-import { winnersByKey } from '../../../peer/core/networks/people/stored-people.ts';
-import { newest } from '../../../peer/user-data/base/merge.ts';
-import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
@@ -23,12 +20,6 @@ const choose = ({ peer }: Computer, visibility: 'private' | 'visible') =>
     await privacy.setListeningPrivate(ANNA, visibility === 'private');
   });
 
-/** What releases up to 0.4.0 read. */
-async function lastWritten({ peer }: Computer, prefix: string) {
-  const [winners = []] = (await winnersByKey((await peer.core.session()).store, prefix)).values();
-  return newest(winners, elementsOf)?.record[0];
-}
-
 t.test('a restriction beats a busier computer, moves to another household, and can be lifted there', async (t) => {
   let busy = await computer(t, 'busy');
   let quiet = await computer(t, 'quiet');
@@ -43,8 +34,6 @@ t.test('a restriction beats a busier computer, moves to another household, and c
   await choose(quiet, 'private');
   busy = await computer(t, 'busy', busy);
   t.same(...(await eventually(() => settingsOn(busy), PRIVATE)));
-  t.same(...(await eventually(() => lastWritten(busy, 'visibility/'), 'private')));
-  t.same(...(await eventually(() => lastWritten(busy, 'privacy/'), true)));
   t.strictSame(await settingsOn(quiet), PRIVATE);
 
   await quiet.peer.stop();

@@ -65,5 +65,8 @@ export interface FileStore {
   knownSongOf(hash: string): Promise<SongId | undefined>;
   /** Stores all of the writes or none. Each is for a different path. */
   write(writes: readonly FileWrite[]): Promise<void>;
+  /** A few files, present or recently removed, that share a chunk with this one or have its size and name. */
+  resembling(file: KnownFile, manifest: Uint8Array | null): Promise<KnownFile[]>;
+  /** Also knows the audio of recently removed files. */
   manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
 }

@@ -312,10 +312,15 @@ export class KnownFiles {
       );
       // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
       const fragment = await this.#fragmentOf(file, before);
-      const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
-      if (!kept) return this.#planWrite(fragment ?? before, file, manifest, fragment && { hasGrown: true });
+      const kept = !isAccepted && (await recordToKeep({ before, after: file, manifest, store }));
+      const planFor = (record: KnownFile, hashes: Uint8Array | null): Plan | Promise<Plan> =>
+        this.#planWrite(fragment ?? before, record, hashes, fragment && { hasGrown: true });
+      if (!kept) return planFor(file, manifest);
+
       if (this.index.get(file.path)) this.#putInIndex(kept);
-      return { writes: [{ path: file.path, file: kept }] };
+      // Only a damaged copy of a file from elsewhere changes what this path holds.
+      if (kept.description?.file === before?.description?.file) return { writes: [{ path: file.path, file: kept }] };
+      return planFor(kept, kept.description && (await store.manifestOf(kept.description.payload)));
     };
 
     this.#changes.add({ paths: [found.path], song: found.audioHash ?? found.description?.song, plan });

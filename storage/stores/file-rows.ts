@@ -16,8 +16,8 @@ const CUE_ROW_BYTES_MAX = (CUE_TRACKS_MAX + CUE_SHEETS_PER_FOLDER_MAX) * ROW_BYT
 type PictureNotes = Pick<KnownFile, 'guestStamp' | 'refusedPictures'>;
 
 // UTF-16 preserves the lone surrogates that stand for the bytes of a name that is not UTF-8.
-const encodePath = (path: string): Buffer => Buffer.from(path, 'utf16le');
-const decodePath = (path: unknown): string =>
+export const encodePath = (path: string): Buffer => Buffer.from(path, 'utf16le');
+export const decodePath = (path: unknown): string =>
   Buffer.from(check.bytes(path, { atMost: ROW_BYTES_MAX })).toString('utf16le');
 
 const encodeProblem = ({ path, reason }: Problem): unknown => [encodePath(path), reason];

@@ -117,7 +117,7 @@ export class OwnMusic implements MachineMusic {
     this.guard = new PlaybackGuard(clock);
     this.background = options.background;
 
-    this.files = new FileStore(database);
+    this.files = new FileStore(database, clock);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
     this.caches = {

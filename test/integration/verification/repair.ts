@@ -1,14 +1,15 @@
 // A damaged original never replaces its song, and is repaired or accepted on request. Wiped tags can be restored.
-import { readdir, readFile, rename, stat, truncate, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { PayloadId, SongId } from '../../../lib/ids.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { damage, SONG_BYTES, writeSong } from '../../fixtures/faults/damage.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { bytesOf, home, original, songsOf } from '../../fixtures/whole-peer.ts';
+import { wav } from '../../lab/music.ts';
 
 const idsOn = async ({ peer }: Computer): Promise<string[]> => (await songsOf(peer)).map(({ id }) => id).sort();
 const titlesOn = async ({ peer }: Computer): Promise<string[]> => (await songsOf(peer)).map((s) => s.title).sort();
@@ -76,6 +77,42 @@ t.test('damaged and truncated originals play from their copies until they are re
     (await api.get('trash')).songs.map(({ title, copy }: DeletedSongJson) => [title, copy]);
   t.strictSame(...(await eventually(() => trashOn(nas), [['Hail', 'online']])));
   t.ok((await original(laptop.peer, await idOf(laptop, 'Hail'))).equals(await readFile(hail)));
+});
+
+t.test('damage that nobody had found is repaired after a retag, and after a copy to a new folder', async (t) => {
+  const folders = await home(t);
+  const old = join(folders.music, 'old');
+  const moved = join(folders.music, 'new');
+  await mkdir(old);
+  for (const title of ['Rain', 'Snow', 'Hail']) await writeSong({ music: old }, title);
+  const good = await hashesIn(old);
+  const goodRain = await readFile(join(old, 'Rain.wav'));
+  let laptop = await computer(t, 'laptop', folders);
+  const nas = await computer(t, 'nas');
+  for (const each of [nas, laptop]) await protectedSongs(each, 3);
+  const ids = await idsOn(laptop);
+
+  await laptop.peer.stop();
+  await writeFile(
+    join(old, 'Snow.wav'),
+    wav({ title: 'Snow', artist: 'Noise', album: 'Retagged' }, 'Snow', SONG_BYTES),
+  );
+  for (const name of ['Rain.wav', 'Snow.wav']) damage(join(old, name));
+  await cp(old, moved, { recursive: true, preserveTimestamps: true });
+  await rm(old, { recursive: true });
+  laptop = await computer(t, 'laptop', folders);
+  t.equal(...(await eventually(() => damagedOn(laptop), 2)));
+  await eventually(async () => (await laptop.peer.core.status()).members.every(({ inSync }) => inSync), true);
+  for (const each of [laptop, nas]) {
+    t.strictSame(...(await eventually(() => idsOn(each), ids)));
+    t.ok((await play(each, await idOf(each, 'Rain'))).equals(goodRain));
+    t.equal(...(await eventually(async () => (await each.api.get('trash')).total, 0)));
+  }
+
+  t.match(await laptop.run('verify', '--repair'), { code: 0, stdout: /Repaired 2 originals/ });
+  t.has(await hashesIn(moved), good);
+  t.equal(await damagedOn(laptop), 0);
+  t.strictSame(await idsOn(laptop), ids);
 });
 
 t.test('a damaged song that has no copy still plays on its own computer, and is named', async (t) => {

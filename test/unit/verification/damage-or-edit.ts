@@ -118,10 +118,10 @@ t.test('a time that was put back with less precision counts as unchanged', async
 t.test('edits are not taken for damage', async (t) => {
   const { path, good, bytes, rescan, close } = await scannedSong(t);
   const tags = { title: 'Hail', artist: 'Noise', album: 'Static' };
-  const edited = Buffer.from(bytes).fill(0, 300_000, 300_100);
+  const edited = wav({ ...tags, title: 'Rain' }, 'louder', 700_000);
   const shorter = wav({ ...tags, title: 'Rain' }, 'another take', 200_000);
   const changes = {
-    'changed audio with a new time': () => replace(path, edited, 5_000),
+    'other audio of the same length': () => replace(path, edited, 5_000),
     'a shorter recording': () => replace(path, shorter, 5_000),
     'new tags with the old time': () => replace(path, wav(tags, 'Rain', 700_000), good.mtimeMs / 1_000),
   };

@@ -20,7 +20,12 @@ import { home } from '../../fixtures/whole-peer.ts';
 
 const ignore = (): void => undefined;
 const rescanned = (before: Original, changes: object) =>
-  recordToKeep({ before, after: { ...before, ...changes }, manifest: null, store: { manifestOf: async () => null } });
+  recordToKeep({
+    before,
+    after: { ...before, ...changes },
+    manifest: null,
+    store: { manifestOf: async () => null, resembling: async () => [] },
+  });
 
 async function scannedSong(t: Test) {
   const { music, data } = await home(t);

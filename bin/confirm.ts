@@ -3,8 +3,8 @@ import { createInterface } from 'node:readline';
 import { PeerError } from '../lib/errors.ts';
 import { wrap } from './output/wrap.ts';
 
-const YES = /^y(es)?$/i;
-const NO = /^no?$/i;
+export const YES = /^y(es)?$/i;
+export const NO = /^no?$/i;
 
 /** Ctrl-C and Ctrl-D end the command. They never count as "no", after which a command may carry on.
  *  @throws PeerError CANCELLED */

@@ -12,6 +12,7 @@ import type { Millis } from '../../lib/time.ts';
 import { type Examination, examine, membersIn } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
+import { isLaptop } from '../../peer/recommendations/battery.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
@@ -161,7 +162,15 @@ async function currentLans(
 ): Promise<readonly LanJson[]> {
   const discard = async (): Promise<void> => undefined;
   const store = { lans: stored, saveLans: discard, recordLans: discard };
-  const lans = new TrustedLans({ watcher: new LanWatcher(interfaces), store, interfaces, advertised: [] });
+  const lans = new TrustedLans({
+    watcher: new LanWatcher(interfaces),
+    store,
+    interfaces,
+    advertised: [],
+    joined: [],
+    isOpen: () => true,
+    isLaptop,
+  });
   await lans.start();
   await lans.stop();
   return lans.all.filter(({ vpn }) => !vpn);

@@ -1,4 +1,4 @@
-// Drops the songs of a machine that will not return.
+// Drops the songs of a machine that will not return, or removes a stranger's from an open house.
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
@@ -13,6 +13,20 @@ interface ForgetOptions extends UserOptions {
   readonly successor?: string;
 }
 
+/** Explains what would keep out a running computer that forgetting alone does not. */
+async function stillOnline(client: Client, id: string, name: string): Promise<PeerError> {
+  const { peer, network } = await client.status();
+  if (id === peer.id) return new PeerError('BAD_USAGE', 'a computer cannot forget itself');
+
+  const lockOut = network.open
+    ? `make your house private with '${program} house close'. Away from home, run '${program} house untrust' instead, and forget it again`
+    : `change the join code with '${program} house close --new-key'`;
+  return new PeerError(
+    'BAD_USAGE',
+    `${name} is still online, and would rejoin. If it is yours, stop spotify-peer on it first. If not, ${lockOut}`,
+  );
+}
+
 export async function forget(words: readonly string[], options: ForgetOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const computer = await findComputer(client, words.join(' '), [
@@ -20,8 +34,7 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
     ({ forgotten }) => !forgotten,
   ]);
   const name = printable(computer.name) || computer.id;
-  if (computer.online)
-    throw new PeerError('BAD_USAGE', `${name} is still online; stop spotify-peer on that computer first`);
+  if (computer.online && !computer.forgetKeepsOut) throw await stillOnline(client, computer.id, name);
   const wanted = options.successor ?? (options.as && (await client.status()).peer.id);
   const successor = wanted ? await findSuccessor(client, wanted) : undefined;
   await asked(options, (caller) =>
@@ -30,7 +43,11 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
   const restore = `${program} restore --computer ${shortId(computer.id)} --to DIR --original-names`;
   const needsRestore = computer.files > 0 && (await client.status()).copyOnly?.songs !== 0;
   const hint = needsRestore ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
-  process.stdout.write(`Removed any songs that only ${name} had. They will reappear if it comes back online.\n${hint}`);
+  const outcome = computer.online
+    ? `Disconnected ${name}, and removed any songs that only it had. It keeps what it has already copied.\n` +
+      `It can rejoin through any of your computers that trusts its network. On those, run: ${program} house untrust`
+    : `Removed any songs that only ${name} had. They will reappear if it comes back online.`;
+  process.stdout.write(`${outcome}\n${hint}`);
   if (successor) process.stdout.write(await successorLine(client, successor));
   const people = await peopleResetOn(client, computer.id);
   if (people !== '')

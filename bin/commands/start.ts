@@ -8,6 +8,7 @@ import { keepHeapSmall } from '../../lib/system/heap-size.ts';
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
+import { isLaptop } from '../../peer/recommendations/battery.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
 import { confirmHomeFolder } from '../confirm-home.ts';
@@ -22,6 +23,7 @@ import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
 import { onExposure } from '../start/exposure.ts';
+import { HomeAnswers } from '../start/home-answers.ts';
 import { musicFolder } from '../start/music-folder.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
@@ -62,6 +64,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
     ...parsed,
     defaultFolder: musicFolder,
     isInAppMenu: isInAppMenu(parsed.data),
+    isLaptop,
     runsOutputs: true,
     inhibitSleep,
     demo,
@@ -83,9 +86,13 @@ export async function start(folders: readonly string[], options: StartOptions, s
     .then(() => scanned)
     .then(keepHeapSmall, keepHeapSmall);
 
+  const answers = options.json ? undefined : new HomeAnswers(() => peer.core.lans, log);
   for (;;) {
     onAppPassword(peer.core, console.apps.bind(console, peer));
-    onExposure(peer.core, (exposure) => console.exposure(exposure));
+    onExposure(peer.core, (exposure) => {
+      console.exposure(exposure);
+      void answers?.update(() => console.invite('Or type y or n here, and press Enter.'));
+    });
     const restartRequested = new Promise<true>((resolve) => (onRestartRequest = () => resolve(true)));
     if (!(await Promise.race([stopRequested, restartRequested]))) break;
     log('trouble', { what: 'restarting to recover the database' });

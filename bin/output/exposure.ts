@@ -58,12 +58,24 @@ function joiningNotice({ joining }: Detected<'still-open' | 'not-joined'>): Noti
   ];
 }
 
-export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<K>) => Notice } = {
-  away: ({ lans }) => [
-    `This local network (${lans.map(lanText).join(', ')}) isn't trusted.`,
+function awayNotice({ lans, asksIfHome }: Detected<'away'>): Notice {
+  const names = lans.map(lanText).join(', ');
+  if (asksIfHome)
+    return [
+      `Is this your home network? (${names})`,
+      "Until you answer, other devices can't connect. If you say yes, anyone on it can listen, edit and copy your library.",
+      `If it is, run: ${program} house trust`,
+      `If not, run: ${program} house untrust`,
+    ];
+  return [
+    `This local network (${names}) isn't trusted.`,
     "Your library works on this computer, but other devices here can't use it and no new computers can join.",
     `If this is your home, run: ${program} house trust`,
-  ],
+  ];
+}
+
+export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<K>) => Notice } = {
+  away: awayNotice,
   'untrusted-network': ({ lan }) => [
     `Devices on ${lanText(lan)} can't use your library, because that network isn't trusted.`,
     `If it belongs to your home, run: ${program} house trust --interface ${quoted(lan.interface)}`,

@@ -45,6 +45,8 @@ export interface Console {
   apps(peer: Peer, password: string): void;
   /** Reports a change in the network's exposure, including any that it has at the start. */
   exposure(exposure: Exposure): void;
+  /** Adds a line to the question that was reported last. */
+  invite(line: string): void;
   stopping(): void;
 }
 
@@ -77,6 +79,7 @@ export function jsonConsole(): Console {
     ready: (peer) => print({ event: 'ready', peer: peer.core.id, name: peer.core.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused, dropped: peer.plan.dropped }),
     apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer.core, password) }),
     exposure: (exposure) => print({ event: 'exposure', ...exposure }),
+    invite: () => undefined,
     stopping: () => print({ event: 'stopping' }),
   };
 }
@@ -283,6 +286,7 @@ export async function peopleConsole(): Promise<Console> {
       if (lastExposure.away && isHome) label('network', 'on a trusted local network; other devices can connect');
       lastExposure = exposure;
     },
+    invite: (line) => print(`    ${colors.bold(line)}`),
     stopping: () => print('  Shutting down...'),
   };
 

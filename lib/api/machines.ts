@@ -23,7 +23,13 @@ const ComputersSchema = array(
       forgotten: flag,
       files: { ...count, description: 'Files in its music folders, as it last reported them' },
     },
-    { replacedBy: { ...nullable(id), description: 'The computer that took its place. Absent up to release 0.6.' } },
+    {
+      replacedBy: { ...nullable(id), description: 'The computer that took its place. Absent up to release 0.6.' },
+      forgetKeepsOut: {
+        ...flag,
+        description: 'Whether it is on an untrusted network, from which it could not rejoin after being forgotten',
+      },
+    },
   ),
 );
 export type ComputerJson = Infer<typeof ComputersSchema>[number];

@@ -88,7 +88,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'damaged-files': Songs & { examples: readonly { title: string; artist: string }[] };
   'unreadable-files': Songs;
   'copy-only': Songs;
-  away: { lans: readonly LanJson[] };
+  away: { lans: readonly LanJson[]; asksIfHome: boolean };
   exposed: { host: string };
   'private-nearby': { nearby: readonly { peer: string; name: string }[] };
   'still-open': { joining: readonly JoiningJson[]; names: readonly string[] };

@@ -14,9 +14,9 @@ export type ExposureKind =
   | 'not-joined';
 
 export function* exposureProblems(network: Exposure, members: readonly Named[] = []): Iterable<Detected<ExposureKind>> {
-  const { open, away, lans = [], publicHost, privateNearby = [], joining = [] } = network;
+  const { open, away, asksIfHome = false, lans = [], publicHost, privateNearby = [], joining = [] } = network;
   // `away` means that the house is open, and this computer is only on untrusted networks.
-  if (away) yield { kind: 'away', lans: lans.filter(({ trusted, vpn }) => !trusted && !vpn) };
+  if (away) yield { kind: 'away', lans: lans.filter(({ trusted, vpn }) => !trusted && !vpn), asksIfHome };
   for (const lan of open ? lans : []) {
     // An open house is not meant to be used over a VPN, which may be a provider's network.
     if (lan.vpn) continue;

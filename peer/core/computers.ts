@@ -5,7 +5,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Session } from './session/session.ts';
 
 export async function computersOf(session: Session, nameOf: (peer: PeerId) => string): Promise<ComputerJson[]> {
-  const { catalog, household, replica } = session;
+  const { catalog, household, neighbours, replica } = session;
   const library = await catalog.library();
   const files = library.holders.fileCounts();
   const members = session.members.all();
@@ -23,6 +23,7 @@ export async function computersOf(session: Session, nameOf: (peer: PeerId) => st
     online: id === replica.self || members.some(({ peer, state }) => peer === id && state === 'alive'),
     forgotten: catalog.isForgotten(id),
     replacedBy: (catalog.isForgotten(id) && catalog.currentComputer(id)) || null,
+    forgetKeepsOut: neighbours.perimeter.admitsOnlyAsKnown(id, members.find(({ peer }) => peer === id)?.address?.host),
     files: files.get(id) ?? 0,
   }));
 }

@@ -27,6 +27,8 @@ export interface Machine {
   readonly known: Known;
   readonly former: FormerNetworks;
   readonly network: Network;
+  /** The network of the previous run, which the options of this one may have replaced. */
+  readonly lastNetwork: Network | undefined;
   readonly unicast: Unicast;
   readonly plan: StartPlan;
   readonly cacheBytes: number;
@@ -54,7 +56,8 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   shutdown.add(() => settings.close());
   const plan = await planStart(options, settings.start, new FileStore(database));
 
-  const isFirstStart = settings.network === undefined;
+  const lastNetwork = settings.network;
+  const isFirstStart = lastNetwork === undefined;
   const network = await chooseNetwork(options, settings);
   const known = await Known.open(database);
   const former = new FormerNetworks({ database, clock, known, self: () => settings.identity.peer });
@@ -68,7 +71,20 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
   const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
   const recoveryNote = await readNote(data);
-  return { database, health, recoveryNote, settings, known, former, network, unicast, plan, cacheBytes, isFirstStart };
+  return {
+    database,
+    health,
+    recoveryNote,
+    settings,
+    known,
+    former,
+    network,
+    lastNetwork,
+    unicast,
+    plan,
+    cacheBytes,
+    isFirstStart,
+  };
 }
 
 /** The network that was asked for, else that of last time, else the open network `home`. */

@@ -44,6 +44,8 @@ export interface PeerOptions extends StartRequest {
   readonly inhibitSleep?: Inhibit;
   /** Whether the desktop's app menu has an entry that opens this peer. */
   readonly isInAppMenu?: boolean;
+  /** Whether this computer has a built-in battery, and so may be started away from home. Default: false. */
+  readonly isLaptop?: () => Promise<boolean>;
   readonly startAtLogin?: StartAtLogin | undefined;
   /** Called when the peer has to be stopped and started again, to replace its database. */
   readonly onRestartRequest?: () => void;

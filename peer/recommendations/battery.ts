@@ -1,13 +1,16 @@
-// Detects whether this computer is running on battery power.
-import { execFile } from 'node:child_process';
+// Detects whether this computer has a battery, and whether it is running on it.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { outputOf } from '../../lib/launcher/spawn.ts';
 import { type PowerShell, runPowerShell } from '../../lib/system/powershell.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 
 const POWER_LINE_STATUS =
   'Add-Type -AssemblyName System.Windows.Forms; [System.Windows.Forms.SystemInformation]::PowerStatus.PowerLineStatus';
+/** Windows lists a UPS as a battery too, so this asks for the kind of computer: 2 is a laptop, and 8 a tablet. */
+const SYSTEM_TYPE = '(Get-CimInstance Win32_ComputerSystem).PCSystemTypeEx';
+const PORTABLE_TYPES = new Set(['2', '8']);
+const PMSET_TIMEOUT_MS: Millis = 5_000;
 /** Starting PowerShell every few seconds would itself drain the battery. */
 const WINDOWS_CACHE_MS: Millis = 120_000;
 
@@ -16,6 +19,8 @@ export interface PowerSystem {
   /** The folder in which Linux lists batteries and chargers. */
   readonly supplies: string;
   readonly powerShell: PowerShell;
+  /** Returns the power sources as macOS lists them. */
+  readonly pmset: () => Promise<string>;
   readonly now: () => Millis;
 }
 
@@ -23,14 +28,40 @@ const thisSystem: PowerSystem = {
   platform: process.platform,
   supplies: '/sys/class/power_supply',
   powerShell: runPowerShell,
+  pmset: () => outputOf('pmset', ['-g', 'batt'], PMSET_TIMEOUT_MS),
   now: () => systemClock.now(),
 };
 
 /** @returns a check that answers false where the system does not say */
 export function createBatteryCheck(system: PowerSystem = thisSystem): () => Promise<boolean> {
   if (system.platform === 'win32') return windowsCheck(system);
-  if (system.platform === 'darwin') return () => onMacBattery().catch(() => false);
+  if (system.platform === 'darwin') return () => onMacBattery(system).catch(() => false);
   return () => onLinuxBattery(system.supplies).catch(() => false);
+}
+
+/** Whether a battery is built in, charging or not. If Windows or macOS fails to answer, the result is true: a desktop
+ *  is then asked a needless question, whereas a laptop would trust a network unasked. */
+async function hasBuiltInBattery(system: PowerSystem = thisSystem): Promise<boolean> {
+  if (system.platform === 'win32') {
+    const type = await system.powerShell(SYSTEM_TYPE);
+    return type === undefined || PORTABLE_TYPES.has(type);
+  }
+  if (system.platform === 'darwin') {
+    const sources = await system.pmset().catch(() => undefined);
+    return sources === undefined || sources.includes('InternalBattery');
+  }
+
+  // A UPS has a type of its own.
+  const supplies = await linuxSupplies(system.supplies).catch(() => []);
+  return supplies.some(({ type }) => type === 'Battery');
+}
+
+/** A container, the demo and the tests may see the battery of the computer that runs them, which is not theirs. */
+export async function isLaptop(
+  env: NodeJS.ProcessEnv = process.env,
+  system: PowerSystem = thisSystem,
+): Promise<boolean> {
+  return !env['SPOTIFY_PEER_CONTAINER'] && !env['SPOTIFY_PEER_SIMULATED_COMPUTER'] && hasBuiltInBattery(system);
 }
 
 function windowsCheck({ powerShell, now }: PowerSystem): () => Promise<boolean> {
@@ -41,17 +72,22 @@ function windowsCheck({ powerShell, now }: PowerSystem): () => Promise<boolean> 
   };
 }
 
-async function onMacBattery(): Promise<boolean> {
-  const { stdout } = await promisify(execFile)('pmset', ['-g', 'batt']);
-  return stdout.includes("'Battery Power'");
+async function onMacBattery({ pmset }: PowerSystem): Promise<boolean> {
+  return (await pmset()).includes("'Battery Power'");
 }
 
-async function onLinuxBattery(supplies: string): Promise<boolean> {
-  const isDraining = async (name: string): Promise<boolean> => {
+async function onLinuxBattery(folder: string): Promise<boolean> {
+  return (await linuxSupplies(folder)).some(({ status }) => status === 'Discharging');
+}
+
+/** Lists the batteries and chargers that power the computer itself. */
+async function linuxSupplies(folder: string): Promise<{ readonly type: string; readonly status: string }[]> {
+  const describe = async (name: string) => {
     const read = async (file: string): Promise<string> =>
-      (await readFile(join(supplies, name, file), 'utf8').catch(() => '')).trim();
-    // A wireless mouse is listed here too, with the scope "Device".
-    return (await read('status')) === 'Discharging' && (await read('scope')) !== 'Device';
+      (await readFile(join(folder, name, file), 'utf8').catch(() => '')).trim();
+    return { type: await read('type'), status: await read('status'), scope: await read('scope') };
   };
-  return (await Promise.all((await readdir(supplies)).map(isDraining))).includes(true);
+  const all = await Promise.all((await readdir(folder)).map(describe));
+  // A wireless mouse is listed here too, with the scope "Device".
+  return all.filter(({ scope }) => scope !== 'Device');
 }

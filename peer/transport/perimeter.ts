@@ -64,9 +64,28 @@ export class Perimeter implements DatagramGate, StreamGate {
   }
 
   /** Whether a connection may stay open, once it is known who is at the other end. */
-  admits(peer: PeerId, { local, remote }: Endpoints, { dialled }: { readonly dialled: boolean }): boolean {
-    const { isOpen, isKnown, lans } = this.#options;
-    if (!isOpen || isKnown(peer)) return true;
+  admits(peer: PeerId, endpoints: Endpoints, how: { readonly dialled: boolean }): boolean {
+    return this.#options.isKnown(peer) || this.#admitsUnknown(endpoints, how);
+  }
+
+  /** Whether a running computer is only admitted because it is known, so that forgetting it keeps it out.
+   *  @param host where it was last heard, which counts while it is reconnecting */
+  admitsOnlyAsKnown(peer: PeerId, host: string | undefined): boolean {
+    const { isOpen, lans, connections } = this.#options;
+    const links = [...connections()].filter(({ hello }) => hello.peer === peer);
+    if (links.length > 0) return !links.some((link) => this.#admitsUnknown(link.endpoints, link));
+    return isOpen && host !== undefined && lans.locate(host) === 'untrusted';
+  }
+
+  /** Call this when a computer has been forgotten. */
+  closeForgotten(): void {
+    for (const connection of this.#options.connections())
+      if (!this.admits(connection.hello.peer, connection.endpoints, connection)) connection.close();
+  }
+
+  #admitsUnknown({ local, remote }: Endpoints, { dialled }: { readonly dialled: boolean }): boolean {
+    const { isOpen, lans } = this.#options;
+    if (!isOpen) return true;
     const location = lans.locate(remote, local);
     if (location !== 'internet') return location !== 'untrusted';
     return dialled ? lans.trustsAddress(local) : lans.publicHost !== undefined;

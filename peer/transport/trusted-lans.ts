@@ -10,12 +10,12 @@ import { PeerError } from '../../lib/errors.ts';
 import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { findStored, identifiedBy, learn, matches, type StoredLan, withEvidence } from './stored-lans.ts';
-import { isTailscaleAddress } from './overlay.ts';
+import { isTailscaleAddress, isTailscaleHost } from './overlay.ts';
 
 export type { StoredLan };
 
 export interface LanStore {
-  /** Undefined until the computer has been on a LAN. */
+  /** Undefined until the computer has been on a LAN, or on a laptop until someone has said whether it is at home. */
   readonly lans: readonly StoredLan[] | undefined;
   saveLans(lans: readonly StoredLan[]): Promise<void>;
   /** Like `saveLans`, but takes effect even if the disk is full, and never rejects. */
@@ -29,6 +29,11 @@ export interface TrustedLansOptions {
   readonly interfaces: readonly string[];
   /** The hosts given with `--advertise`. */
   readonly advertised: readonly string[];
+  /** The hosts given with `--join`. */
+  readonly joined: readonly string[];
+  readonly isOpen: () => boolean;
+  /** Whether the computer has a built-in battery. It is only asked when the answer matters, as it may run a program. */
+  readonly isLaptop: () => Promise<boolean>;
 }
 
 /** The location of a connection's other end: on this computer, at home, on some other LAN, or on the internet. */
@@ -47,6 +52,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   /** Takes the place of the store's list, because what is learned about a LAN applies before it has been saved. */
   #latest: readonly StoredLan[] | undefined;
   readonly #saves = new SerialQueue();
+  /** Whether this is a laptop that was started with no LANs stored. */
+  #isNewLaptop = false;
 
   constructor(options: TrustedLansOptions) {
     super();
@@ -56,6 +63,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   async start(): Promise<void> {
+    this.#isNewLaptop = this.#stored === undefined && (await this.#options.isLaptop());
     await this.#options.watcher.start();
     await this.#saves.settled();
   }
@@ -97,6 +105,11 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   get isAway(): boolean {
     const lans = this.#externalLans.filter((lan) => lan.kind === 'lan');
     return lans.length > 0 && !lans.some((lan) => this.#trusts(lan));
+  }
+
+  /** Whether to ask "Is this your home network?". Either answer is stored, which ends the question. */
+  get asksIfHome(): boolean {
+    return this.#options.isOpen() && this.isAway && !this.#stored?.length;
   }
 
   /** Untrusted LANs about which the owner has not decided yet. */
@@ -206,7 +219,9 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
         const before = this.#storedFor(lan);
         return withEvidence({ ...(!before?.assumed && before), subnet: lan.cidr, trust }, lan);
       });
-      const all = [...others, ...entries].slice(-LANS_REMEMBERED_MAX);
+      const isHome = trust === 'confirmed' && lans.some(({ kind }) => kind === 'lan');
+      const kept = isHome ? await this.#withoutUnconfirmedElsewhere(others) : others;
+      const all = [...kept, ...entries].slice(-LANS_REMEMBERED_MAX);
 
       await this.#options.store.saveLans(all).catch((cause: unknown) => {
         throw new PeerError('DISK_FULL', 'the change could not be saved', { cause });
@@ -214,6 +229,34 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
       this.#latest = all;
       this.emit('change');
     });
+  }
+
+  /** Call this whenever the computer enters a house, or its house becomes private or open. Never rejects. */
+  async enterHouse({ isAnother }: { readonly isAnother: boolean }): Promise<void> {
+    await this.#saves.run(async () => {
+      if (!isAnother || this.#stored === undefined) return;
+      await this.settled();
+      this.#latest = await this.#withoutUnconfirmedElsewhere(this.#stored);
+      await this.#options.store.recordLans(this.#latest);
+      this.emit('change');
+    });
+
+    // A laptop that was waiting for an answer needs none in a private house.
+    if (this.#stored === undefined && this.isCurrent) this.#onLansChanged();
+  }
+
+  /** A laptop may have been set up anywhere, so it drops the networks that it is not on and that nobody has confirmed. */
+  async #withoutUnconfirmedElsewhere(all: readonly StoredLan[]): Promise<readonly StoredLan[]> {
+    const isDecided = ({ trust, assumed }: StoredLan): boolean =>
+      trust === 'refused' || (trust === 'confirmed' && !assumed);
+    const kept = all.filter((stored) => isDecided(stored) || this.#externalLans.some((lan) => matches(lan, stored)));
+    return kept.length < all.length && (await this.#options.isLaptop()) ? kept : all;
+  }
+
+  /** Whether the first LAN is taken for home without a question. A laptop's may just as well be a café's. */
+  get #trustsFirstLan(): boolean {
+    const { isOpen, joined } = this.#options;
+    return !this.#isNewLaptop || !isOpen() || joined.length > 0;
   }
 
   get #externalLans(): readonly Lan[] {
@@ -229,15 +272,26 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   #trusts(lan: Lan): boolean {
-    // Nothing is stored before the first LAN, which is trusted as the one that the computer was set up on.
-    if (this.#stored === undefined || this.#internalInterfaces.has(lan.interface)) return true;
+    if (this.#internalInterfaces.has(lan.interface)) return true;
     const stored = this.#storedFor(lan);
     if (stored) return stored.trust !== 'refused';
 
-    // An unknown LAN is untrusted, except for a VPN that the owner named with `--interface` or `--advertise`.
-    const { interfaces, advertised } = this.#options;
-    const isNamed = interfaces.includes(lan.interface) || advertised.some((host) => lan.addresses.includes(host));
-    return lan.kind === 'vpn' && isNamed;
+    if (lan.kind === 'vpn') return this.#isNamed(lan);
+    return this.#stored === undefined && this.#trustsFirstLan;
+  }
+
+  /** Whether `--interface`, `--advertise` or `--join` names a VPN. */
+  #isNamed(vpn: Lan): boolean {
+    const { interfaces, advertised, joined } = this.#options;
+    // Tailscale's interface has a single address, and no subnet that would contain the other computers.
+    const leadsTo = (host: string): boolean =>
+      (isIP(host) !== 0 && vpn.contains(host)) ||
+      (isTailscaleHost(host.toLowerCase()) && vpn.addresses.some(isTailscaleAddress));
+    return (
+      interfaces.includes(vpn.interface) ||
+      advertised.some((host) => vpn.addresses.includes(host)) ||
+      joined.some(leadsTo)
+    );
   }
 
   #lanWith(local: string): Lan | undefined {
@@ -264,13 +318,15 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     this.emit('change');
   }
 
-  /** Adds new evidence to the stored LANs. If none are stored yet, the current ones become the home LANs. */
+  /** Adds new evidence to the stored LANs. If none are stored yet, the current ones may become the home LANs. */
   #updatedLans(): readonly StoredLan[] | undefined {
     if (this.#stored !== undefined) return this.#externalLans.reduce(learn, this.#stored);
 
     // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
     const isRealLan = (lan: Lan): boolean => lan.kind === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
-    if (!this.#externalLans.some(isRealLan)) return undefined;
-    return this.#externalLans.map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan));
+    if (!this.#trustsFirstLan || !this.#externalLans.some(isRealLan)) return undefined;
+    return this.#externalLans
+      .filter((lan) => this.#trusts(lan))
+      .map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan));
   }
 }

@@ -18,9 +18,11 @@ const OUTPUT_BYTES_MAX = 64 << 20;
 const READY = 'ready';
 
 // /sys shows the interfaces of the namespace that mounted it; a kernel that refuses only makes it show the wrong ones.
+// A machine has no battery unless a test gives it one.
 const HOLD = `
   hostname "$0" 2>/dev/null || echo "$0" > /proc/sys/kernel/hostname
   mount -t sysfs sysfs /sys 2>/dev/null
+  mount -t tmpfs tmpfs /sys/class/power_supply 2>/dev/null
   mount -t tmpfs tmpfs /run/dbus && mount -t tmpfs tmpfs /run/avahi-daemon && ip link set lo up && echo ${READY} && exec cat`;
 
 /** Makes the namespaces of a machine. @returns the process that they live with */

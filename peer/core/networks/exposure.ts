@@ -9,6 +9,7 @@ export function exposureOf({ network, neighbours, household }: Session, lans: Tr
   return {
     lans: lans.all,
     away: network.open && lans.isAway,
+    asksIfHome: lans.asksIfHome,
     publicHost: network.open ? (lans.publicHost ?? null) : null,
     privateNearby: network.open ? joinable : [],
     joining: household.joining,

@@ -1,5 +1,7 @@
 // Opens the connections to other computers, and the list of members on top of them.
 import { storeOf } from '../../../lib/crypto/network-key.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { forgottenPeer } from '../../../lib/protocol/forget.ts';
 import { heardName } from '../../../lib/protocol/messages.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
@@ -26,7 +28,10 @@ export function openMembers(
   const { network, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
 
   const household: Household = openHousehold(context, {
-    isForgotten: (peer) => later().catalog.isForgotten(peer),
+    isForgotten: watchForgets(context, {
+      catalog: () => later().catalog,
+      onForget: () => neighbours.perimeter.closeForgotten(),
+    }),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
   });
 
@@ -77,6 +82,34 @@ export function openMembers(
   shutdown.addFirst(() => sharedTrust.stop());
 
   return { members, neighbours, household, otherNetworks, sharedTrust };
+}
+
+/** Returns a check for whether a computer is forgotten. A running one objects within a moment of hearing about it, which
+ *  would undo the forget. It has to be disconnected before that, so this doesn't wait for a busy catalog. */
+function watchForgets(
+  { replica }: SessionContext,
+  { catalog, onForget }: { readonly catalog: () => Catalog; readonly onForget: () => void },
+): (peer: PeerId) => boolean {
+  const unread = new Set<PeerId>();
+  const noteForget = async (peer: PeerId): Promise<void> => {
+    unread.add(peer);
+    onForget();
+
+    // The catalog listens to the replica too, and gets its turn first.
+    await Promise.resolve();
+    await catalog().settled();
+    unread.delete(peer);
+  };
+
+  replica.listen({
+    changed(_, winners) {
+      for (const { key, value } of winners) {
+        const peer = value && forgottenPeer(key);
+        if (peer) void noteForget(peer);
+      }
+    },
+  });
+  return (peer) => unread.has(peer) || catalog().isForgotten(peer);
 }
 
 function openHousehold(

@@ -1,10 +1,12 @@
 // Tests an open network's refusals, and the notices shown while a network is being made private.
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { exposureNotices } from '../../../bin/output/exposure.ts';
 import { serve } from '../../fixtures/houses/http-server.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PUBLIC_CLIENTS: Record<string, string>[] = [
@@ -71,4 +73,26 @@ t.test('closing a network lists the computers that are still open, until each ha
   t.same(privacy.json.openComputers, [{ id: nas.core.id, name: 'nas' }], 'privacy settings warn about it');
   await desk.core.forget(nas.core.id);
   await shows(desk, /^$/);
+});
+
+t.test('a laptop stops trusting the network that it was set up on when it changes house elsewhere', async (t) => {
+  const place = await home(t);
+  const file = join(place.data, 'settings.json');
+  const work = { subnet: '198.51.100.0/24', router: '3c:a6:2f:00:00:02', trust: 'setup' };
+  const read = async () => JSON.parse(await readFile(file, 'utf8'));
+  const startAfterWork = async (options = {}): Promise<Peer> => {
+    await writeFile(file, JSON.stringify({ ...(await read()), lans: [work] }));
+    return settledPeer(t, place, { isLaptop: async () => true, ...options });
+  };
+  await (await settledPeer(t, place)).stop();
+
+  const laptop = await startAfterWork();
+  await laptop.core.network.close({ newKey: false });
+  t.strictSame((await read()).lans, [work], 'a restart and making the house private change nothing');
+  await laptop.core.network.join('another family and its records');
+  t.strictSame((await read()).lans, [], 'house join');
+  await laptop.stop();
+
+  await startAfterWork({ network: networkNamed('cottage') });
+  t.strictSame((await read()).lans, [], 'start --network');
 });

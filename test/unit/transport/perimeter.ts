@@ -55,6 +55,23 @@ t.test('an open network admits strangers only on a trusted LAN', async (t) => {
   t.equal(admits(STRANGER, NEIGHBOUR), true, 'once the owner trusts that LAN');
 });
 
+t.test('forgetting a running computer keeps it out only on an untrusted LAN', async (t) => {
+  const { perimeter, lans, connect, connections } = await laptop(t);
+  connect(STRANGER, NEIGHBOUR);
+  perimeter.closeForgotten();
+  t.strictSame([perimeter.admitsOnlyAsKnown(STRANGER, NEIGHBOUR), connections.size], [false, 1]);
+
+  await lans.decide('refused');
+  connect(KNOWN, NEIGHBOUR);
+  t.equal(perimeter.admitsOnlyAsKnown(KNOWN, NEIGHBOUR), true);
+  perimeter.closeForgotten();
+  t.strictSame(
+    [...connections].map(({ hello }) => hello.peer),
+    [KNOWN],
+  );
+  t.equal(perimeter.admitsOnlyAsKnown(STRANGER, NEIGHBOUR), true, 'also between two connections');
+});
+
 t.test('away from home, an open network dials no strangers', async (t) => {
   const { perimeter, goToCafe } = await laptop(t);
   const dials = (peer: PeerId): boolean[] => [NEIGHBOUR, INTERNET].map((host) => perimeter.mayDial(host, peer));

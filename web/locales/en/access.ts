@@ -4,6 +4,11 @@ import { plural } from './intl.ts';
 export const access = {
   away: (computer: string): string => `${computer} doesn’t trust the network it’s on.`,
   awayMore: 'Your library works here, but other devices on this network can’t use it.',
+  isHome: 'Is this your home network?',
+  isHomeMore:
+    'Until you answer, other devices can’t connect. If you say yes, anyone on it can listen, edit playlists and copy your library.',
+  atHome: 'Yes, I’m at home',
+  notAtHome: 'No',
   ifHome: 'If this is your home, open spotify-peer on that computer and select “Trust”.',
   howToClose: 'At home, open House and select “Make private”.',
   exposed: 'Your library is open to the internet.',

@@ -4,6 +4,11 @@ import { plural } from './intl.ts';
 export const access: Texts['access'] = {
   away: (computer) => `${computer} no confía en la red en la que está.`,
   awayMore: 'Tu biblioteca funciona aquí, pero los demás dispositivos de esta red no pueden usarla.',
+  isHome: '¿Es esta la red de tu casa?',
+  isHomeMore:
+    'Hasta que respondas, los demás dispositivos no pueden conectarse. Si dices que sí, cualquiera en esta red podrá escuchar, editar listas y copiar tu biblioteca.',
+  atHome: 'Sí, estoy en casa',
+  notAtHome: 'No',
   ifHome: 'Si estás en casa, abre spotify-peer en ese ordenador y elige «Confiar».',
   howToClose: 'En casa, abre Casa y elige «Hacer privada».',
   exposed: 'Tu biblioteca está abierta a internet.',

@@ -9,7 +9,7 @@ import { Button } from '../../components/controls.tsx';
 import { attention as words, logins, thisComputer } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { openJoinNearby } from '../accounts/join-sheets.tsx';
-import { askToTrust } from '../accounts/network-access.tsx';
+import { askToTrust, HomeAnswers } from '../accounts/network-access.tsx';
 import { openAddDisk } from '../backup-disks/add-disk.tsx';
 import { openRecoverDatabase } from '../restore/recover-database.tsx';
 import { addressOn } from '../settings/computer-settings.ts';
@@ -66,6 +66,8 @@ const linkTo = (path: string, computerId: string): string | undefined =>
   /^\/(house#|recovery)/.test(path) ? path : addressOn(computerId, path);
 
 export function RemedyButton({ problem }: { readonly problem: Problem }): VNode {
+  if (problem.kind === 'away' && problem.asksIfHome && session.value?.owner) return <HomeAnswers />;
+
   const { computer } = problem;
   const action = actionOf(problem);
   const open = dialogOf(problem);

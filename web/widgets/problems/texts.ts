@@ -35,7 +35,8 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'damaged-files': ({ computer }) => [words.damaged(computer.name)],
   'unreadable-files': ({ computer }) => [words.damaged(computer.name)],
   'copy-only': ({ songs }) => [words.copyOnly(songs)],
-  away: ({ computer }) => [access.away(computer.name), access.awayMore],
+  away: ({ computer, asksIfHome }) =>
+    asksIfHome ? [access.isHome, access.isHomeMore] : [access.away(computer.name), access.awayMore],
   exposed: ({ host }) => [access.exposed, access.exposedMore(host)],
   'private-nearby': ({ nearby }) => [access.nearby(nearby.map(({ name }) => name).join(', '), nearby.length)],
   'still-open': ({ names }) => [words.stillOpen(names)],

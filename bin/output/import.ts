@@ -10,6 +10,7 @@ import { entryFor } from '../../lib/api/later-values.ts';
 import type { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import {
+  hasWaitingData,
   IMPORT_COUNTS,
   type ImportCount,
   type ImportCounts,
@@ -74,7 +75,8 @@ function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look):
   return table(columns, rows, look);
 }
 
-function missingLines({ missing, missingSongs, playlistSongs, likes, plays }: ImportSummaryJson): string[] {
+function missingLines(summary: ImportSummaryJson): string[] {
+  const { missing, missingSongs } = summary;
   if (missingSongs === 0) return [];
   const shown = missing.slice(0, MISSING_SHOWN);
   const more = missingSongs - shown.length;
@@ -83,17 +85,14 @@ function missingLines({ missing, missingSongs, playlistSongs, likes, plays }: Im
     `${plural(missingSongs, 'song is', 'songs are')} not in your library:`,
     ...shown.map(({ artist, title }) => `  ${printable(artist ? `${artist} - ${title}` : title)}`),
     ...(more > 0 ? [`  and ${more.toLocaleString('en')} more (--json lists ${plural(missing.length, 'song')})`] : []),
-    ...(playlistSongs.missing + likes.missing + plays.missing > 0
-      ? ['Plays, likes and playlist entries take effect when you add these songs.']
+    ...(summary.playlistSongs.missing > 0 || hasWaitingData(summary)
+      ? ['Plays, likes, ratings, hidden marks and playlist entries take effect when you add these songs.']
       : []),
   ];
 }
 
-const scanLines = (isPreview: boolean): string[] => [
+const scanLines = (): string[] => [
   'The music folders are still being scanned, so some of your songs may not have been found yet.',
-  isPreview
-    ? 'Wait for the scan to finish before you import, or their ratings will be skipped.'
-    : 'Import again after the scan to get their ratings. Nothing is added twice.',
   `To see the progress, run: ${program} status`,
 ];
 
@@ -119,7 +118,7 @@ export function importText(
   const notes = [
     ...files.flatMap(({ guessed = [] }) => guessed).map((guess) => printable(guessLine(guess))),
     shownTally(summary, 'dates').added > 0 && 'Dates added apply to everyone who uses this library.',
-    ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
+    ...(isAheadOfScan(summary) ? scanLines() : []),
     summary.followed !== undefined && followedLine(summary.followed, summary.playlistFiles ?? 0),
     summary.albumPlaylists !== undefined && albumsLine(summary.albumPlaylists),
     summary.droppedDates !== undefined && droppedDatesLine(summary.droppedDates),

@@ -9,7 +9,7 @@ import { WishlistSchema } from './wishlist.ts';
 
 const TallySchema = object({
   added: { ...count, description: 'New to the library. In a preview: what would be added.' },
-  known: { ...count, description: 'Already there, and left as it is' },
+  known: { ...count, description: 'Already there or imported before, and left as it is' },
   missing: { ...count, description: 'About songs, albums or artists that are not in the library' },
 });
 

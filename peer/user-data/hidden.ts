@@ -25,6 +25,8 @@ export const hidden = defineMarks({
       /** Everything that a person has hidden, the latest first. Use `Viewer.hiddenBy` to show or apply it. */
       of,
 
+      isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
+
       currentId: (thing: Thing): string => marks.currentId(thing),
 
       songsAndArtistsOf: (profile: Profile): readonly HiddenThing[] => [

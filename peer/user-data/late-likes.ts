@@ -9,12 +9,13 @@ import { defineKey, idPart } from '../../lib/records/keys.ts';
 import { defineValue } from '../../lib/records/values.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { tagField } from './base/backup-line.ts';
-import { defineKind, defineRegister } from './base/kind.ts';
+import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { MARK, MARK_KEYS } from './mark-records.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
 import { type Profile, profileInKey } from './base/profile.ts';
+import type { stars } from './star.ts';
 
 export interface LateLike {
   readonly song: CalledSong;
@@ -104,11 +105,12 @@ export const lateLikes = defineKind({
     waiting: (): readonly WaitingLike[] =>
       [...all().values()].filter((like) => like !== null).sort((a, b) => a.at - b.at),
 
-    /** Turns one person's late likes into ordinary ones, with their original dates. */
+    /** Turns one person's late likes into ordinary ones, with their original dates. A song that the person has liked
+     *  or unliked is left as it is. */
     async resolve(
       profile: Profile,
       found: readonly { readonly like: WaitingLike; readonly song: SongId }[],
-      isLiked: (song: SongId) => boolean,
+      { isDecided }: Pick<ActionsOf<typeof stars>, 'isDecided'>,
     ): Promise<void> {
       for (const some of batchesOf(found)) {
         // This takes turns with the person's own likes and unlikes.
@@ -119,7 +121,8 @@ export const lateLikes = defineKind({
             const key = MARK_KEYS.star.of({ profile, what: 'song', id: recordings.idToStore(song) });
             // The like must directly follow this deletion, because undoing an import recognises it by that.
             changes.set(like.key, null);
-            if (!isLiked(song) && !changes.has(key)) changes.set(key, MARK.encode({ number: like.at, rest: [] }));
+            if (isDecided(profile, { what: 'song', id: song }) || changes.has(key)) continue;
+            changes.set(key, MARK.encode({ number: like.at, rest: [] }));
           }
           if (changes.size > 0) await writer.write([...changes].map(([key, value]) => ({ key, value })));
         });

@@ -25,6 +25,8 @@ export const stars = defineMarks({
     at: (profile: Profile, id: string, storedIds?: readonly SongId[]): WallClock | undefined =>
       marks.get(profile, id, storedIds)?.number,
 
+    isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
+
     /** Starred songs of a person, the latest first. */
     of: (profile: Profile): readonly { readonly song: SongId; readonly at: WallClock }[] =>
       marks.of(profile, 'song').map(({ id, number }) => ({ song: id as SongId, at: number })),

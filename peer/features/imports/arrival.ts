@@ -1,27 +1,29 @@
-// Adds one person's imported plays and likes that were waiting for music which the library now has. An import's record
-// lists them as entries, and is stored in parts. The plays and likes are written in one batch with the updated parts,
+// Adds one person's imported plays and marks that were waiting for music which the library now has. An import's record
+// lists them as entries, and is stored in parts. The plays and marks are written in one batch with the updated parts,
 // so a crash leaves each entry either waiting or resolved.
 import type { SongId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { laterAction, timedChanges } from '../../user-data/base/later-action.ts';
+import { timedChanges } from '../../user-data/base/later-action.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { HISTORY_KEY } from '../../user-data/history.ts';
-import { isStillOwned, markChange, readMarks } from '../../user-data/imported-marks.ts';
+import { isStillOwned, MARK_COUNTS, MARK_TYPES, markChange, readMarks } from '../../user-data/imported-marks.ts';
 import { hasClearedPlays, ImportedPlays } from '../../user-data/imported-plays.ts';
 import {
+  AWAITED_MARKS,
   type Entry,
   isMarkEntry,
+  isWaitingMarkEntry,
   isWaitingPlayEntry,
   type MarkEntry,
   type PlayEntry,
   slices,
-  type WaitingLikeEntry,
+  type WaitingMarkEntry,
   type WaitingPlayEntry,
 } from '../../user-data/imports/entries.ts';
-import { type CurrentPart, rewrittenPart, winnersUnder } from '../../user-data/imports/past-imports.ts';
-import { MARK } from '../../user-data/mark-records.ts';
+import { PART_KEY } from '../../user-data/imports/part-records.ts';
+import { type CurrentPart, rewrittenPart } from '../../user-data/imports/past-imports.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { type Found, wantedKey } from './waiting-search.ts';
 
@@ -35,10 +37,10 @@ function playsOf(song: SongId, entry: WaitingPlayEntry): PlayEntry {
 }
 
 /** Returns a part's entries with `isOwned` brought up to date. Writing the part again would otherwise credit the import
- *  with likes that the person has set again since. */
+ *  with marks that the person has set again since. */
 export async function entriesToRewrite(people: People, part: CurrentPart): Promise<Entry[]> {
-  if (!part.entries.some(isMarkEntry)) return [...part.entries];
-  const marks = await readMarks(people.imports.writer, part.profile, ['star']);
+  const types = MARK_TYPES.filter((type) => part.entries.some((one) => one.type === type));
+  const marks = await readMarks(people.imports.writer, part.profile, types);
   return part.entries.map((one) =>
     isMarkEntry(one) ? { ...one, isOwned: isStillOwned(one, part.lamport, marks) } : one,
   );
@@ -60,13 +62,22 @@ export class Arrival {
   async write(signal: AbortSignal): Promise<void> {
     const { writer } = this.#people.imports;
     const plays = await ImportedPlays.readSongs(this.#people, this.#profile, [...this.#found.songs.values()]);
-    for (const keys of slices([...this.#found.keys].sort(), PARTS_PER_WRITE)) {
+    // A batch must not overlap with the person's own marks, or with a clearing of their history.
+    const turns = [...MARK_TYPES.map((type) => `${type} ${this.#profile}`), HISTORY_KEY.of({ profile: this.#profile })];
+    const inTurns = ([turn, ...others]: readonly string[], work: () => Promise<void>): Promise<void> =>
+      turn === undefined ? work() : writer.inTurn(turn, () => inTurns(others, work));
+
+    for (const keys of slices(this.#oldestFirst(), PARTS_PER_WRITE)) {
       if (signal.aborted) return;
-      // A batch must not overlap with the person's own likes, or with a clearing of their history.
-      await writer.inTurn(`star ${this.#profile}`, () =>
-        writer.inTurn(HISTORY_KEY.of({ profile: this.#profile }), () => this.#writeBatch(keys, plays)),
-      );
+      await inTurns(turns, () => this.#writeBatch(keys, plays));
     }
+  }
+
+  /** The keys of the parts to resolve. If two imports rate a song, the earlier one counts, as if it had been there. */
+  #oldestFirst(): string[] {
+    const times = new Map(this.#people.imports.all().map(({ id, atMs }) => [id, atMs]));
+    const timeOf = (key: string): WallClock => times.get(PART_KEY.parse(key)?.id ?? '') ?? 0;
+    return [...this.#found.keys].sort().sort((a, b) => timeOf(a) - timeOf(b));
   }
 
   async #writeBatch(keys: readonly string[], plays: ImportedPlays): Promise<void> {
@@ -90,10 +101,10 @@ export class Arrival {
     const added = { ...part.added };
 
     for (const [i, entry] of entries.entries()) {
-      if (entry.type === 'waitingLike') {
-        const like = await this.#like(entry, part.atMs);
-        entries[i] = like ?? entry;
-        if (like?.isOwned) added.likes += 1;
+      if (isWaitingMarkEntry(entry)) {
+        const mark = this.#mark(entry, part.atMs);
+        entries[i] = mark ?? entry;
+        if (mark?.isOwned) added[MARK_COUNTS[mark.type]] += 1;
       } else if (isWaitingPlayEntry(entry) && !hasClearedPlays(part, this.#people)) {
         const song = this.#found.songs.get(wantedKey(entry));
         if (song === undefined) continue;
@@ -108,24 +119,35 @@ export class Arrival {
     this.#add([rewrittenPart({ ...part, entries, added })]);
   }
 
-  /** Resolves a waiting like of an album or artist. It adds no like if the person has one already, or has changed it
-   *  since the import. @returns the entry that replaces the waiting one; undefined if nothing was found */
-  async #like(waiting: WaitingLikeEntry, importedAt: WallClock): Promise<MarkEntry | undefined> {
-    const { stars, imports } = this.#people;
-    const ids = this.#found.liked.get(wantedKey(waiting)) ?? [];
-    const liked = ids.find((id) => stars.at(this.#profile, id) !== undefined);
-    const id = liked ?? ids[0];
-    if (id === undefined) return undefined;
+  /** The song, or the albums or artists, that were found for a waiting mark. */
+  #thingsFor(waiting: WaitingMarkEntry): Pick<MarkEntry, 'what' | 'id' | 'name'>[] {
+    const key = wantedKey(waiting);
+    if ('tags' in waiting) {
+      const id = this.#found.songs.get(key);
+      return id ? [{ what: 'song', id, name: '' }] : [];
+    }
 
     const what = waiting.album === undefined ? 'artist' : 'album';
-    const name = waiting.album ?? waiting.artist;
-    const entry: MarkEntry = { type: 'star', what, id, name, value: importedAt, isOwned: false };
+    return (this.#found.named.get(key) ?? []).map((id) => ({ what, id, name: waiting.album ?? waiting.artist }));
+  }
 
+  /** Resolves a waiting mark. It adds nothing if the person has such a mark already, or has removed it.
+   *  @returns the entry that replaces the waiting one; undefined if nothing was found */
+  #mark(waiting: WaitingMarkEntry, importedAt: WallClock): MarkEntry | undefined {
+    const { stars, ratings, hidden } = this.#people;
+    const type = AWAITED_MARKS[waiting.type];
+    const marks = { star: stars, rating: ratings, hidden }[type];
+
+    const things = this.#thingsFor(waiting);
+    const decided = things.find((one) => marks.isDecided(this.#profile, one));
+    const thing = decided ?? things[0];
+    if (thing === undefined) return undefined;
+
+    const entry: MarkEntry = { type, ...thing, value: 'value' in waiting ? waiting.value : importedAt, isOwned: false };
     const change = markChange(this.#profile, entry);
-    const changedAt = laterAction(await winnersUnder(imports.writer, change.key), MARK.decode)?.at ?? 0;
-    if (liked || changedAt > importedAt || this.#pending.has(change.key)) return entry;
+    if (decided || this.#pending.has(change.key)) return entry;
 
-    // The like has the time of the import, so it loses to a removal that this computer hasn't heard of.
+    // The mark has the time of the import, so it loses to a later choice that this computer hasn't heard of.
     this.#add(timedChanges(change, importedAt, []));
     return { ...entry, isOwned: true };
   }

@@ -25,6 +25,7 @@ import { followLists } from './follow-step.ts';
 import type { FollowedFiles } from './followed-files.ts';
 import { Plan } from './plan.ts';
 import type { FormatRecord } from './readers/records.ts';
+import { readRecordedMarks } from './recorded-marks.ts';
 import type { PlanOptions, Step } from './step.ts';
 import { addingTo } from './wishlist-steps.ts';
 
@@ -180,6 +181,7 @@ export class Import {
 
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
+    const recordedMarks = await readRecordedMarks({ people, match: this.#options.match }, profile, parts);
     const artistsByKey = await artistsByName(library);
 
     const collection = this.#collection;
@@ -188,7 +190,19 @@ export class Import {
     const playlistFiles = collection.playlists.filter(({ file }) => file).length;
 
     const contents = await people.playlists.contents(people.playlists.all(profile));
-    const options = { people, contents, library, artistsByKey, header, collection, matches, parts, plays, followed };
+    const options = {
+      people,
+      contents,
+      library,
+      artistsByKey,
+      header,
+      collection,
+      matches,
+      parts,
+      recordedMarks,
+      plays,
+      followed,
+    };
     const plan = new Plan(options);
 
     const missing = await readMissingMusic(people, profile, await missingItems(people, profile));

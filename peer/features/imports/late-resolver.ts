@@ -1,4 +1,4 @@
-// Looks for the music that imported likes, plays and playlists are waiting for whenever the library changes.
+// Looks for the music that imported marks, plays and playlists are waiting for whenever the library changes.
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
@@ -32,7 +32,7 @@ export class LateResolver {
   readonly #options: LateResolverOptions;
   /** Resolves imported likes of songs that the library didn't have. */
   readonly #likes: Task;
-  /** Resolves the plays, and the likes of albums and artists, that are waiting in the records of past imports. */
+  /** Resolves the plays and the other marks that are waiting in the records of past imports. */
   readonly #records: Task;
   /** Matches the playlist items that have a song's names but no song yet. */
   readonly #playlists: Task;
@@ -116,7 +116,7 @@ export class LateResolver {
     for (const profile of new Set(found.map(({ like }) => like.profile))) {
       if (signal.aborted) return;
       const theirs = found.filter(({ like }) => like.profile === profile);
-      await people.lateLikes.resolve(profile, theirs, (song) => people.stars.at(profile, song) !== undefined);
+      await people.lateLikes.resolve(profile, theirs, people.stars);
     }
   }
 }

@@ -4,7 +4,7 @@
 //
 // A mark is a like, a rating or a hiding. An entry `isOwned` if this import adds the thing, so that undoing the import
 // removes it. Data about music that the library lacks waits for that music. A song's waiting like is called a late like
-// and has a register of its own, while waiting plays and likes of albums and artists are only entries of the record.
+// and has a register of its own, while waiting plays and all other waiting marks are only entries of the record.
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import {
@@ -19,7 +19,7 @@ import {
 import { plainName } from '../../../lib/music/names.ts';
 import { labelOf } from '../../user-data/base/backup-line.ts';
 import { combinePlays } from '../../user-data/imports/combine-plays.ts';
-import type { MarkEntry, PlayEntry } from '../../user-data/imports/entries.ts';
+import type { MarkEntry, PlayEntry, WaitingNamedEntry, WaitingSongMarkEntry } from '../../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../../user-data/late-likes.ts';
 import { calledBy } from '../../user-data/playlists/files/entries.ts';
@@ -28,8 +28,8 @@ import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 import type { Collected, NamedMark } from './collected.ts';
 import { dateSteps } from './dates-added.ts';
 import { albumsNamed, artistsNamed } from './named-things.ts';
-import { amongVersions, MARK_FIELDS, type MarkType, type Version } from './other-versions.ts';
-import { playEntries, waitingPlayEntries } from './play-entries.ts';
+import { amongVersions, MARK_FIELDS, type Version } from './other-versions.ts';
+import { missingSong, playEntries, waitingPlayEntries } from './play-entries.ts';
 import { PlaylistPlan } from './playlist-plan.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
 
@@ -44,6 +44,20 @@ type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[
 
 /** The songs that the library lacks, by the name of their artist. */
 type ByArtist = Map<string | undefined, Collected[]>;
+
+function* waitingMarkEntries(collected: Collected): Generator<WaitingSongMarkEntry> {
+  const { rating, hiddenAt } = collected;
+  if (rating !== undefined) yield { type: 'waitingRating', ...missingSong(collected), value: whole(rating) };
+  if (hiddenAt !== undefined) yield { type: 'waitingHidden', ...missingSong(collected), value: whole(hiddenAt) };
+}
+
+function waitingNamedEntry(mark: NamedMark): WaitingNamedEntry {
+  const artist = labelOf(mark.artist);
+  if (mark.type === 'likeArtist') return { type: 'waitingLike', artist };
+  const album = labelOf(mark.album);
+  if (mark.type === 'likeAlbum') return { type: 'waitingLike', artist, album };
+  return { type: 'waitingAlbumRating', artist, album, value: whole(mark.rating) };
+}
 
 export class Plan {
   readonly #options: PlanOptions;
@@ -76,7 +90,7 @@ export class Plan {
     const { matched, missing } = yield* this.#separateMissingSongs();
     const recordings = yield* this.#amongVersions(matched);
     yield* this.#marksAndPlays(recordings);
-    yield* this.#waitingPlays(missing);
+    yield* this.#waitingEntries(missing);
     yield* this.#countMissingPlays();
 
     for (const mark of this.#options.collection.namedMarks) yield this.#namedMark(mark);
@@ -134,11 +148,12 @@ export class Plan {
     }
   }
 
-  /** Records the plays of missing songs. The import's record is stored in parts, and a part is rewritten when one of
-   *  its songs arrives. An artist's songs therefore stay together, so that a new album rewrites few parts. */
-  *#waitingPlays(missing: ByArtist): Generator<Step> {
+  /** Records the plays, ratings and hidden flags of missing songs. The import's record is stored in parts, and a part is
+   *  rewritten when one of its songs arrives. An artist's songs therefore stay together, so that a new album rewrites
+   *  few parts. */
+  *#waitingEntries(missing: ByArtist): Generator<Step> {
     for (const collected of [...missing.values()].flat())
-      yield { changes: [], entries: [...waitingPlayEntries(collected)] };
+      yield { changes: [], entries: [...waitingPlayEntries(collected), ...waitingMarkEntries(collected)] };
   }
 
   *#countMissingPlays(): Generator<Step> {
@@ -163,7 +178,7 @@ export class Plan {
     const { library, plays } = this.#options;
     const versionOf = (song: SongId): Version => ({
       song,
-      hasMark: (type) => this.#hasMark(type, song),
+      hasMark: (type) => this.#isKnown({ type, what: 'song', id: song }),
       times: plays.timesOf(song),
       matched: matched.get(library.recordings.idOf(song))?.all ?? [],
     });
@@ -209,12 +224,13 @@ export class Plan {
   /** Plans a like of a song that the library lacks. It becomes an ordinary like when the song arrives. */
   #lateLike({ song, likedAt }: Collected): Step {
     if (likedAt === undefined) return NO_STEP;
-    const { people, header } = this.#options;
+    const { people, header, recordedMarks } = this.#options;
     const tags = storedTags(calledBy(song));
     const at = whole(likedAt);
-    const { key, isWaiting: isKnown } = people.lateLikes.slotOf(header.profile, tags);
+    const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
     if (this.#timesMarked(key) > 0) return NO_STEP;
 
+    const isKnown = isWaiting || recordedMarks.hasArrived(tags);
     this.#newLateLikes += Number(!isKnown);
     return {
       changes: isKnown ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
@@ -222,15 +238,17 @@ export class Plan {
     };
   }
 
-  /** Plans one mark. If the person has it already (`isKnown`), it is recorded but not changed. */
+  /** Plans one mark. If it `isKnown`, it is recorded but not changed. */
   #mark(mark: Omit<MarkEntry, 'isOwned'>, isKnown: boolean): Step {
     this.#tallies[MARK_COUNTS[mark.type]][isKnown ? 'known' : 'added'] += 1;
     const entry = { ...mark, value: whole(mark.value), isOwned: !isKnown };
     return { changes: isKnown ? [] : [markChange(this.#options.header.profile, entry)], entries: [entry] };
   }
 
-  #hasMark(type: MarkType, id: string): boolean {
-    const { people, library, header } = this.#options;
+  /** Whether the person has this mark, or an earlier import recorded it. */
+  #isKnown({ type, what, id }: Pick<MarkEntry, 'type' | 'what' | 'id'>): boolean {
+    const { people, library, header, recordedMarks } = this.#options;
+    if (recordedMarks.has({ type, what, id })) return true;
     if (type === 'hidden') return this.#hidden.has(library.recordings.idOf(id as SongId));
     return (type === 'star' ? people.stars.at : people.ratings.ratingOf)(header.profile, id) !== undefined;
   }
@@ -240,11 +258,12 @@ export class Plan {
       const values = all.flatMap((one) => one[MARK_FIELDS[type]] ?? []);
       // A file without dates gives the time of the import, so the earliest is the real one.
       const [value] = type === 'rating' ? values : values.sort((a, b) => a - b);
-      if (value !== undefined) yield this.#mark({ type, what: 'song', id, name: '', value }, this.#hasMark(type, id));
+      const mark = { type, what: 'song', id, name: '' } as const;
+      if (value !== undefined) yield this.#mark({ ...mark, value }, this.#isKnown(mark));
     }
   }
 
-  /** Plans a like or rating of an album or artist. If the library lacks it, a like waits and a rating is dropped. */
+  /** Plans a like or rating of an album or artist. If the library lacks it, the mark waits. */
   #namedMark(mark: NamedMark): Step {
     const options = this.#options;
     const [type, value] =
@@ -254,12 +273,11 @@ export class Plan {
         ? (['artist', mark.artist, artistsNamed(mark.artist, options)] as const)
         : (['album', mark.album, albumsNamed(mark, options)] as const);
 
-    const marked = all.find(({ id }) => this.#hasMark(type, id));
+    const marked = all.find(({ id }) => this.#isKnown({ type, what, id }));
     const found = marked ?? all.at(0);
     if (found === undefined) {
       this.#tallies[MARK_COUNTS[type]].missing += 1;
-      const names = { artist: labelOf(mark.artist), ...(what === 'album' && { album: labelOf(name) }) };
-      return type === 'star' ? { changes: [], entries: [{ type: 'waitingLike', ...names }] } : NO_STEP;
+      return { changes: [], entries: [waitingNamedEntry(mark)] };
     }
 
     if (this.#timesMarked(`${type} ${found.id}`) > 0) return NO_STEP;

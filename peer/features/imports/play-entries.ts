@@ -38,17 +38,21 @@ export function* playEntries(song: SongId, collected: Collected): Generator<Play
   if (collected.playCount) yield { type: 'playCount', song, ...storedCount(collected.playCount) };
 }
 
-/** The entries for a song that the library lacks. They describe the song, so that it can be matched when it arrives. */
-export function* waitingPlayEntries(collected: Collected): Generator<WaitingPlayEntry> {
-  const { path, track, advisory, sizeBytes } = collected.song;
-  const tags = storedTags(calledBy(collected.song));
-  const missing: MissingSong = {
-    tags,
+/** Describes a song that the library lacks, so that it can be matched when it arrives. */
+export function missingSong({ song }: Collected): MissingSong {
+  const { path, track, advisory, sizeBytes } = song;
+  return {
+    tags: storedTags(calledBy(song)),
     ...(path && Buffer.byteLength(path) <= TAG_CHARACTERS_MAX && { path: path.toWellFormed() }),
     ...(track && { track: whole(track) }),
     ...(advisory && { advisory }),
     ...(sizeBytes && { sizeBytes }),
   };
+}
+
+export function* waitingPlayEntries(collected: Collected): Generator<WaitingPlayEntry> {
+  const missing = missingSong(collected);
+  const { tags } = missing;
   const textBytes = Buffer.byteLength(tags.artist + tags.title + tags.album + (missing.path ?? ''));
   for (const history of histories(collected, Math.floor((ROOM_BYTES - textBytes) / PLAY_BYTES_MAX)))
     yield { type: 'waitingPlays', ...missing, ...history };

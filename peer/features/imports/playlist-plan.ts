@@ -8,7 +8,7 @@ import {
 } from '../../../lib/limits.ts';
 import { tidy } from '../../../lib/music/playlist-syntax.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { importedId, restoredId } from '../../user-data/playlists/derived-ids.ts';
+import { importedId, restoredId, restoredItemId } from '../../user-data/playlists/derived-ids.ts';
 import { calledBy } from '../../user-data/playlists/files/entries.ts';
 import { mergePlaylist } from '../../user-data/playlists/playlist-backup.ts';
 import type { SavedItem, PlaylistLine } from '../../user-data/playlists/playlist-line.ts';
@@ -17,6 +17,7 @@ import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { type Position, positionsBetween } from '../../user-data/playlists/position.ts';
 import { type CollectedPlaylist, keyOf } from './collected.ts';
 import { nameHash } from './following/file-ref.ts';
+import { type Listed, listedBefore, listedEntries, nameId } from './listed-songs.ts';
 import { placeItems } from './place-items.ts';
 import { halfId, itemEntries, itemFingerprint, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
 import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
@@ -66,9 +67,15 @@ export class PlaylistPlan {
   readonly #following = new Map<string, PlaylistId[]>();
   /** The items that earlier imports recorded, each as its playlist's id followed by its fingerprint. */
   readonly #fingerprints = new Set<string>();
+  /** For each playlist, the items that each earlier import listed. */
+  readonly #listed = new Map<PlaylistId, Listed[][]>();
+  /** The playlists that a list has matched, but may not add to. */
+  readonly #closed = new Set<PlaylistId>();
+  /** The `nameId` of each item of this import. */
+  readonly #names = new Map<ItemId, SongId>();
 
   constructor(options: PlanOptions) {
-    const { people, header, parts } = options;
+    const { people, library, header, parts } = options;
     this.#options = options;
     this.arePrivate = people.accounts.all().length > 0;
     this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
@@ -83,7 +90,14 @@ export class PlaylistPlan {
       for (const name of [ownName, ...fileNames]) this.#following.set(name, [...(this.#following.get(name) ?? []), id]);
     }
 
-    for (const { playlist, entries, items } of recordedPlaylists(people, header.profile, parts).flat()) {
+    const recorded = recordedPlaylists(people, header.profile, parts).flat();
+    for (const { playlist, entries, items, itemIds, listed } of recorded) {
+      const earlier =
+        listed.length > 0
+          ? listed.map(({ id, song }) => ({ id, song: song && library.recordings.idOf(song) }))
+          : Array.from(itemIds, (id) => ({ id, song: undefined }));
+      if (!this.#listed.get(playlist.id)?.push(earlier)) this.#listed.set(playlist.id, [earlier]);
+
       for (const fingerprint of items.keys()) this.#fingerprints.add(playlist.id + fingerprint);
       for (const { name } of entries)
         this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
@@ -93,12 +107,12 @@ export class PlaylistPlan {
   /** Yields a step for each playlist, and counts it. Followed files are already written, so they are only recorded. */
   *steps(): Generator<Step> {
     const { collection, followed } = this.#options;
-    for (const { entry, songs, missing } of followed) {
+    for (const { entry, list, songs, missing } of followed) {
       this.playlists[entry.isOwned ? 'added' : 'known'] += 1;
       this.songs[entry.isOwned ? 'added' : 'known'] += songs;
       this.songs.missing += missing.length;
       if (entry.isOwned) this.lateSongs += missing.length;
-      yield { changes: [], entries: [entry] };
+      yield { changes: [], entries: [entry, ...listedEntries(entry.playlist, this.#items(list))] };
     }
 
     const done = new Set(followed.map(({ list }) => list));
@@ -114,14 +128,38 @@ export class PlaylistPlan {
     return { ...item, addedAtMs: addedAt };
   }
 
+  /** The ids under which an earlier import may have recorded the song of an item. */
+  #songIdsOf({ id, song }: SavedItem): SongId[] {
+    return [this.#options.contents.recordingOf(song), this.#names.get(id) as SongId];
+  }
+
+  /** The ids of the items that earlier imports of this playlist listed too. */
+  #listedBefore({ id: playlist, items }: PlaylistLine): Set<ItemId> {
+    const { playlists } = this.#options.people;
+    // An item that returned after an undo was stored, and recorded, under another id.
+    const idsSince = (id: ItemId): ItemId[] =>
+      playlists.isRemoved(playlist, id) ? [id, ...idsSince(restoredItemId(id))] : [id];
+
+    const wanted = items.map((item) => ({ id: item.id, ids: idsSince(item.id), songs: this.#songIdsOf(item) }));
+    const known = (this.#listed.get(playlist) ?? []).flatMap((earlier) => listedBefore(wanted, earlier));
+    return new Set(known.map(({ id }) => id));
+  }
+
   /** Works out the changes that merge one planned playlist into the stored one, and the entries that undo needs. */
   #step(name: string, listed: PlaylistLine): Step {
     const { people, contents, library } = this.#options;
-    const { items, alreadyThere } = placeItems(listed, people.playlists.storedItems(listed.id), contents);
+    const { items, alreadyThere } = placeItems(listed.items, {
+      present: people.playlists.storedItems(listed.id),
+      skipped: this.#closed.has(listed.id) ? new Set(listed.items.map(({ id }) => id)) : this.#listedBefore(listed),
+      identityOf: ({ song, tags }) => {
+        const recording = contents.recordingOf(song);
+        return tags && !library.recordings.playable(recording) ? nameId(tags) : recording;
+      },
+    });
     const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
 
     const target = { people, library, idOf: (song: SongId) => song, unknown: new Map() };
-    const { changes, isNew } = mergePlaylist(record, target, contents);
+    const { changes, isNew, overflow } = mergePlaylist(record, target, contents);
     const added = changes.flatMap(({ key, value }) => {
       const id = ITEM_KEY.parse(key)?.item;
       return value && id ? { ...ITEM.decode(value), id } : [];
@@ -129,7 +167,7 @@ export class PlaylistPlan {
 
     this.playlists[isNew ? 'added' : 'known'] += 1;
     this.songs.added += added.length;
-    this.songs.known += record.items.length - added.length;
+    this.songs.known += listed.items.length - added.length;
     this.songs.missing += record.items.filter(({ tags }) => tags !== undefined).length;
     this.lateSongs += added.filter(calledSongOf).length;
 
@@ -141,6 +179,8 @@ export class PlaylistPlan {
         { type: 'playlist', playlist, name, fingerprint, isPrivate: record.visibility === 'private', isOwned: isNew },
         ...itemEntries({ playlist, isOwned: true }, added),
         ...itemEntries({ playlist, isOwned: false }, alreadyThere),
+        // Songs that didn't fit may be imported again once there is room.
+        ...(overflow === 0 ? listedEntries(playlist, listed.items) : []),
       ],
     };
   }
@@ -186,7 +226,16 @@ export class PlaylistPlan {
     const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, contents.recordingOf(song)];
     const { existing, wasPrivate, freeId } = this.#earlierImports(name);
     const namesakes = new SameNamePlaylists();
-    for (const id of existing.keys()) namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
+    for (const id of existing.keys()) {
+      namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
+      // A playlist is still recognised after the person has removed most of its imported songs.
+      for (const earlier of this.#listed.get(id) ?? []) {
+        const entries = earlier.map(({ id: item, song }) => (song ? [item, song] : [item]));
+        const removed = entries.filter((entry) => !namesakes.holds(id, entry));
+        namesakes.add(id, removed);
+      }
+    }
+    const soughtIdsOf = (item: SavedItem): EntryIds => [item.id, ...this.#songIdsOf(item)];
 
     const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
     // Private songs must not be added to a playlist that others can see.
@@ -198,10 +247,10 @@ export class PlaylistPlan {
       const { description, format } = list;
       const items = this.#items(list);
 
-      // A playlist that may not grow only matches if it already has every song of the list.
-      const lackedBy = (id: PlaylistId): SavedItem[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
+      // A playlist that may not grow only matches if it has, or once had, every song of the list.
+      const lackedBy = (id: PlaylistId): SavedItem[] => items.filter((item) => !namesakes.holds(id, soughtIdsOf(item)));
       const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
-      const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
+      const found = namesakes.find(items.map(soughtIdsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
 
       // Another list of this import may have matched the same playlist. The two are joined if they fit into one.
@@ -211,6 +260,7 @@ export class PlaylistPlan {
       const fits = (planned?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
 
       const id = found !== undefined && fits ? found : freeId();
+      if (!mayGrow(id)) this.#closed.add(id);
       namesakes.add(id, (id === found ? fresh : items).map(idsOf));
 
       if (planned && fits) records.set(id, { ...planned, items: appended(planned.items, more) });
@@ -262,12 +312,12 @@ export class PlaylistPlan {
         addedBy: header.profile,
       };
 
+      const tags = calledBy(collection.songs.get(key)?.song ?? {});
+      this.#names.set(item.id, nameId(tags));
+
       // A song that the library lacks is stored with its tags, so that it can be matched when it arrives.
       const track = matches.get(key);
-      if (track === undefined) {
-        const tags = calledBy(collection.songs.get(key)?.song ?? {});
-        return { ...item, song: calledItem(tags).song, tags };
-      }
+      if (track === undefined) return { ...item, song: calledItem(tags).song, tags };
       const song = library.recordings.idToStore(track);
       return { ...item, song, track: song === track ? undefined : track };
     });

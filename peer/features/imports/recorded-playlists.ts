@@ -8,6 +8,7 @@ import { copiedId } from '../../user-data/playlists/derived-ids.ts';
 import type { Item } from '../../user-data/playlists/contents.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import type { People } from '../../user-data/user-data.ts';
+import type { Listed } from './listed-songs.ts';
 
 type Placed = Pick<Item, 'id' | 'addedAt' | 'position'>;
 
@@ -21,6 +22,8 @@ export interface RecordedPlaylist {
   readonly items: Map<string, boolean>;
   /** Two imports that didn't know of each other give an item the same id, but only one's fingerprint survives. */
   readonly itemIds: Set<ItemId>;
+  /** What its export listed. Empty in records of releases up to 0.9. */
+  readonly listed: Listed[];
 }
 
 /** A hash of `parts`, half as long as an ordinary id. */
@@ -63,6 +66,7 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
         entries: [],
         items: new Map(),
         itemIds: new Set(),
+        listed: [],
       };
       recorded.entries.push(entry);
       all.set(playlist.id, byImport.set(from.id, recorded));
@@ -71,6 +75,10 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
 
   for (const { id, entries } of parts)
     for (const entry of entries) {
+      if (entry.type === 'listed')
+        byRecordedId
+          .get(id + entry.playlist)
+          ?.listed.push(...entry.ids.map((item, i) => ({ id: item, song: entry.songs[i] })));
       if (entry.type !== 'items') continue;
       const { items, itemIds } = byRecordedId.get(id + entry.playlist) ?? {};
       for (const item of entry.ids) itemIds?.add(item);

@@ -10,6 +10,7 @@ import type { PlaylistContents } from '../../user-data/playlists/contents.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Collection } from './collected.ts';
 import type { FollowedList } from './follow-step.ts';
+import type { RecordedMarks } from './recorded-marks.ts';
 
 export interface PlanOptions {
   readonly header: Omit<PastImport, 'added'>;
@@ -23,6 +24,7 @@ export interface PlanOptions {
   readonly artistsByKey: (key: string) => readonly Artist[];
   /** The records of the person's earlier imports. */
   readonly parts: readonly Part[];
+  readonly recordedMarks: RecordedMarks;
   readonly plays: ImportedPlays;
   /** The playlists of the collection that now follow their files, and so need no copy. */
   readonly followed: readonly FollowedList[];

@@ -2,7 +2,6 @@
 // then stays. Anything that another import also contains is handed over to that import, its heir. The record is deleted
 // last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../../lib/api/imports.ts';
-import type { SongId } from '../../../lib/ids.ts';
 import { importCounts } from '../../../lib/user-data/import-counts.ts';
 import { profilePart } from '../../user-data/base/profile.ts';
 import { Batches } from '../../user-data/imports/batches.ts';
@@ -22,6 +21,7 @@ import { lateLikeId } from '../../user-data/late-likes.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { undoneDates } from './dates-added.ts';
 import type { ImportOptions } from './import.ts';
+import { subjectOf } from './recorded-marks.ts';
 import {
   itemEntries,
   itemFingerprint,
@@ -199,13 +199,9 @@ export class Undo {
     const marks = await readMarks(people.imports.writer, past.profile, [type]);
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
 
-    // Two imports may name different encodings of one recording, so marks are compared by their subject.
-    const subjectOf = ({ what, id }: MarkEntry): string =>
-      what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
-
     const done = new Set<string>();
     const removed = new Set<string>();
-    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, subjectOf)) {
+    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, (one) => subjectOf(people, one))) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
 
@@ -216,7 +212,7 @@ export class Undo {
         this.#handOver(heir.from, [next]);
         await this.#batches.add(next.value === entry.value ? [] : [change]);
       } else {
-        removed.add(subjectOf(entry));
+        removed.add(subjectOf(people, entry));
         await this.#batches.add([{ key: change.key, value: null }]);
       }
     }

@@ -1,6 +1,6 @@
-// Resolves waiting entries: the imported plays, and likes of albums and artists, whose music the library didn't have
-// yet. It also takes back what this computer resolved if another computer's version of the import's record overruled
-// it.
+// Resolves waiting entries: the imported plays, ratings, hidden songs, and likes of albums and artists, whose music the
+// library didn't have yet. It also takes back what this computer resolved if another computer's version of the import's
+// record overruled it.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';

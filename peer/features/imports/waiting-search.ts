@@ -7,7 +7,13 @@ import { contentId, type SongId } from '../../../lib/ids.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { artistIdOf } from '../../../storage/library/names.ts';
 import { hasClearedPlays } from '../../user-data/imported-plays.ts';
-import { isWaitingEntry, type MissingSong, slices, type WaitingEntry } from '../../user-data/imports/entries.ts';
+import {
+  isWaitingEntry,
+  isWaitingMarkEntry,
+  type MissingSong,
+  slices,
+  type WaitingEntry,
+} from '../../user-data/imports/entries.ts';
 import type { ChangingPart } from '../../user-data/imports/past-imports.ts';
 import { allKeysOf, artistsByName, keysOf } from '../../user-data/playlists/files/artist-names.ts';
 import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
@@ -20,8 +26,8 @@ export interface Found {
   readonly keys: Set<string>;
   /** By `wantedKey`. */
   readonly songs: Map<string, SongId>;
-  /** The ids of the albums or artists that fit a like, by `wantedKey`. */
-  readonly liked: Map<string, readonly string[]>;
+  /** The ids of the albums or artists that fit a like or rating, by `wantedKey`. */
+  readonly named: Map<string, readonly string[]>;
 }
 
 export interface SearchOptions extends Pick<ImportOptions, 'match'> {
@@ -39,7 +45,7 @@ interface Searched {
 const PARTS_AT_ONCE = 150;
 
 const hash = (name: string): number => Number.parseInt(contentId('artist', name).slice(0, 8), 16);
-const artistOf = (entry: WaitingEntry): string => (entry.type === 'waitingLike' ? entry : entry.tags).artist;
+const artistOf = (entry: WaitingEntry): string => ('tags' in entry ? entry.tags : entry).artist;
 const needsArtist = (entry: WaitingEntry): boolean => artistOf(entry) !== '' && !('path' in entry);
 
 function described({ tags, path, track, advisory, sizeBytes }: MissingSong): PlaylistEntry {
@@ -50,7 +56,7 @@ function described({ tags, path, track, advisory, sizeBytes }: MissingSong): Pla
 
 /** Equal for the entries that wait for the same thing. */
 export const wantedKey = (entry: WaitingEntry): string =>
-  JSON.stringify(entry.type === 'waitingLike' ? [entry.artist, entry.album] : described(entry));
+  JSON.stringify('tags' in entry ? described(entry) : [entry.artist, entry.album]);
 
 function artistHashes(entries: readonly WaitingEntry[]): Uint32Array | undefined {
   if (!entries.every(needsArtist)) return undefined;
@@ -68,7 +74,7 @@ export class WaitingSearch {
   }
 
   async find(parts: readonly ChangingPart[], library: Library, signal: AbortSignal): Promise<Found> {
-    const found: Found = { keys: new Set(), songs: new Map(), liked: new Map() };
+    const found: Found = { keys: new Set(), songs: new Map(), named: new Map() };
     const { version } = library;
     for (const some of slices(this.#due(parts, library), PARTS_AT_ONCE)) {
       if (signal.aborted) break;
@@ -76,7 +82,7 @@ export class WaitingSearch {
       for (const part of some) waiting.set(part, await this.#entriesOf(part));
       await this.#match([...waiting.values()].flat(), library, found);
       for (const [part, entries] of waiting) {
-        if (entries.map(wantedKey).some((key) => found.songs.has(key) || found.liked.has(key)))
+        if (entries.map(wantedKey).some((key) => found.songs.has(key) || found.named.has(key)))
           found.keys.add(part.key);
         else this.#searched.set(part, { version, artists: artistHashes(entries) });
         await setImmediate();
@@ -106,21 +112,21 @@ export class WaitingSearch {
     const { current } = await people.imports.read(key);
     if (!current) return [];
     const entries = current.entries.filter(isWaitingEntry);
-    return hasClearedPlays(current, people) ? entries.filter(({ type }) => type === 'waitingLike') : entries;
+    return hasClearedPlays(current, people) ? entries.filter(isWaitingMarkEntry) : entries;
   }
 
   async #match(entries: readonly WaitingEntry[], library: Library, found: Found): Promise<void> {
     const among = { library, artistsByKey: await artistsByName(library) };
     const songs = new Map<string, PlaylistEntry>();
     for (const entry of entries) {
-      if (entry.type !== 'waitingLike') {
+      if ('tags' in entry) {
         songs.set(wantedKey(entry), described(entry));
         continue;
       }
       const { artist, album } = entry;
       const fitting = album === undefined ? artistsNamed(artist, among) : albumsNamed({ artist, album }, among);
       const ids = fitting.map(({ id }) => id);
-      if (ids.length > 0) found.liked.set(wantedKey(entry), ids);
+      if (ids.length > 0) found.named.set(wantedKey(entry), ids);
     }
     const matches = await this.#options.match([...songs.values()]);
     for (const [i, key] of [...songs.keys()].entries())

@@ -8,7 +8,7 @@ export function* addingTo(music: MissingMusic, steps: Iterable<Step>, header: Pl
   for (const step of steps) {
     const { entries, changes } = step;
     music.addEntries(entries, header);
-    for (const entry of entries) if (entry.type === 'lateLike') music.addSong(entry.tags, 'like');
+    for (const entry of entries) if (entry.type === 'lateLike' && entry.isOwned) music.addSong(entry.tags, 'like');
     for (const { key, value } of entries[0]?.type === 'playlist' ? changes : []) {
       const tags = value && ITEM_KEY.parse(key) && calledSongOf(ITEM.decode(value));
       if (tags) music.addSong(tags, 'playlist');

@@ -39,6 +39,7 @@ const listOf = <T>(item: codec.Codec<T>): codec.Codec<readonly T[]> => codec.lis
 const songField = codec.hexId<SongId>();
 const playlistField = codec.hexId<PlaylistId>();
 const fingerprintField = codec.hexHalfId<string>();
+const ratingField = codec.between(1, 5);
 const tagsField = codec.object(SONG_TAG_FIELDS);
 
 const OWNED_FIELDS = {
@@ -81,6 +82,15 @@ const WAITING_LIKE = defineEntry(['waitingLike'], {
   album: codec.optional(labelField),
 });
 
+const WAITING_RATING = defineEntry(['waitingRating'], { ...MISSING_SONG_FIELDS, value: ratingField });
+/** The value is the time at which it was hidden. */
+const WAITING_HIDDEN = defineEntry(['waitingHidden'], { ...MISSING_SONG_FIELDS, value: codec.count });
+const WAITING_ALBUM_RATING = defineEntry(['waitingAlbumRating'], {
+  artist: labelField,
+  album: labelField,
+  value: ratingField,
+});
+
 const MARK = defineEntry(['star', 'rating', 'hidden'], {
   what: codec.oneOf(['song', 'album', 'artist'] as const),
   id: tagField,
@@ -113,23 +123,57 @@ const ITEMS = defineEntry(['items'], {
   ...OWNED_FIELDS,
 });
 
-const FORMATS = [HISTORY, COUNT, WAITING_HISTORY, WAITING_COUNT, WAITING_LIKE, MARK, DATE, LATE_LIKE, PLAYLIST, ITEMS];
+/** The items that the export listed for a playlist, including those that the person had removed from it. */
+const LISTED = defineEntry(['listed'], {
+  playlist: playlistField,
+  ids: itemIdsField,
+  /** For each item, its song, or a hash of its names if the song was missing. */
+  songs: listOf(songField),
+});
+
+const FORMATS = [
+  HISTORY,
+  COUNT,
+  WAITING_HISTORY,
+  WAITING_COUNT,
+  WAITING_LIKE,
+  WAITING_RATING,
+  WAITING_HIDDEN,
+  WAITING_ALBUM_RATING,
+  MARK,
+  DATE,
+  LATE_LIKE,
+  PLAYLIST,
+  ITEMS,
+  LISTED,
+];
 
 export type Entry = codec.Decoded<(typeof FORMATS)[number]>;
 export type HistoryEntry = codec.Decoded<typeof HISTORY>;
 export type CountEntry = codec.Decoded<typeof COUNT>;
 export type WaitingHistoryEntry = codec.Decoded<typeof WAITING_HISTORY>;
 export type WaitingCountEntry = codec.Decoded<typeof WAITING_COUNT>;
-export type WaitingLikeEntry = codec.Decoded<typeof WAITING_LIKE>;
+export type WaitingNamedEntry = codec.Decoded<typeof WAITING_LIKE | typeof WAITING_ALBUM_RATING>;
+export type WaitingSongMarkEntry = codec.Decoded<typeof WAITING_RATING | typeof WAITING_HIDDEN>;
 export type MarkEntry = codec.Decoded<typeof MARK>;
 export type DateEntry = codec.Decoded<typeof DATE>;
 export type PlaylistEntry = codec.Decoded<typeof PLAYLIST>;
 export type ItemsEntry = codec.Decoded<typeof ITEMS>;
+export type ListedEntry = codec.Decoded<typeof LISTED>;
 export type MissingSong = Pick<WaitingHistoryEntry, keyof typeof MISSING_SONG_FIELDS>;
 
 export type PlayEntry = HistoryEntry | CountEntry;
 export type WaitingPlayEntry = WaitingHistoryEntry | WaitingCountEntry;
-export type WaitingEntry = WaitingPlayEntry | WaitingLikeEntry;
+export type WaitingMarkEntry = WaitingNamedEntry | WaitingSongMarkEntry;
+export type WaitingEntry = WaitingPlayEntry | WaitingMarkEntry;
+
+/** The mark that each type of waiting entry becomes. */
+export const AWAITED_MARKS = {
+  waitingLike: 'star',
+  waitingRating: 'rating',
+  waitingAlbumRating: 'rating',
+  waitingHidden: 'hidden',
+} as const satisfies Record<WaitingMarkEntry['type'], MarkEntry['type']>;
 
 /** Plays in one entry, which has to fit into a register. A playlist item takes twice the room. */
 export const LISTED_PER_ENTRY = 200;
@@ -142,8 +186,9 @@ export const isPlayEntry = (entry: Entry): entry is PlayEntry => 'song' in entry
 export const isMarkEntry = (entry: Entry): entry is MarkEntry => 'what' in entry;
 export const isWaitingPlayEntry = (entry: Entry): entry is WaitingPlayEntry =>
   entry.type === 'waitingPlays' || entry.type === 'waitingCount';
+export const isWaitingMarkEntry = (entry: Entry): entry is WaitingMarkEntry => entry.type in AWAITED_MARKS;
 export const isWaitingEntry = (entry: Entry): entry is WaitingEntry =>
-  isWaitingPlayEntry(entry) || entry.type === 'waitingLike';
+  isWaitingPlayEntry(entry) || isWaitingMarkEntry(entry);
 /** Whether clearing the history clears this entry. */
 export const isListening = (entry: Entry): boolean => isPlayEntry(entry) || isWaitingPlayEntry(entry);
 

@@ -1,6 +1,7 @@
 // The records of past imports. A record consists of parts, each written in one batch with the data that it describes.
 // Every part repeats the header, so whatever has arrived of an import can be listed and undone.
 import { encode } from '../../../lib/codec.ts';
+import { groupBy } from '../../../lib/collections/group-by.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import { type ImportCounts, importCounts } from '../../../lib/user-data/import-counts.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -16,7 +17,7 @@ import { readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts
 import { type Move, subjectOf } from '../base/move.ts';
 import { parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
-import { type Entry, isListening, isWaitingEntry } from './entries.ts';
+import { type Entry, isListening, isWaitingEntry, isWaitingMarkEntry, isWaitingPlayEntry } from './entries.ts';
 import { encodePart, ENTRIES, type Header, PART, PART_KEY } from './part-records.ts';
 import { currentVersions, mergeEntries, overruledEntries, rankOf } from './part-versions.ts';
 
@@ -60,8 +61,8 @@ interface Index {
 
 /** Leaves room for the header. */
 export const ENTRIES_BYTES_MAX = VALUE_BYTES_MAX - 2_048;
-/** The most that a waiting like can grow when it becomes an ordinary one. Waiting plays only shrink. */
-const LIKE_GROWTH_BYTES = 96;
+/** The most that a waiting mark can grow when it becomes an ordinary one. Waiting plays only shrink. */
+const MARK_GROWTH_BYTES = 96;
 
 export const rewrittenPart = (part: CurrentPart): Change => ({
   key: PART_KEY.of(part),
@@ -93,7 +94,7 @@ function mergedPart(key: string, versions: readonly PartVersion[]): StoredPart |
   };
 }
 
-export async function winnersUnder(writer: Writer, prefix: string): Promise<Winners> {
+async function winnersUnder(writer: Writer, prefix: string): Promise<Winners> {
   const winners: Operation[] = [];
   for await (const some of writer.registers(prefix)) winners.push(...some);
   return winners;
@@ -119,7 +120,7 @@ function inGroups(entries: readonly Entry[]): Entry[][] {
   const groups: Entry[][] = [];
   let bytes = Infinity;
   for (const entry of entries) {
-    const size = encode(entry).byteLength + (entry.type === 'waitingLike' ? LIKE_GROWTH_BYTES : 0);
+    const size = encode(entry).byteLength + (isWaitingMarkEntry(entry) ? MARK_GROWTH_BYTES : 0);
     if (bytes + size > ENTRIES_BYTES_MAX) {
       groups.push([]);
       bytes = 0;
@@ -130,10 +131,16 @@ function inGroups(entries: readonly Entry[]): Entry[][] {
   return groups;
 }
 
+/** Waiting entries get parts of their own, because only those are ever rewritten. A rewrite drops the types that its
+ *  release doesn't know, so types from different releases never share a part. */
+function sectionOf(entry: Entry): string {
+  if (!isWaitingEntry(entry)) return 'settled';
+  return isWaitingPlayEntry(entry) || entry.type === 'waitingLike' ? 'plays and likes' : 'ratings and hidden songs';
+}
+
 /** The changes that add entries and counts to an import's record. They must follow the changes that they describe. */
 export function partChanges(past: PastImport, entries: readonly Entry[]): Change[] {
-  // Waiting entries get parts of their own, because only those are ever rewritten.
-  const groups = [entries.filter((entry) => !isWaitingEntry(entry)), entries.filter(isWaitingEntry)].flatMap(inGroups);
+  const groups = [...groupBy(entries, sectionOf).values()].flatMap(inGroups);
   if (groups.length === 0) groups.push([]);
   return groups.map((group, i) => {
     const part = { ...past, part: randomHalfId(), entries: group, added: i === 0 ? past.added : importCounts() };

@@ -24,6 +24,9 @@ export const followingId = (profile: Profile, version: string, index: number): P
 /** The id that a deleted playlist gets when it is put back. */
 export const restoredId = (id: PlaylistId): PlaylistId => contentId('restored', id);
 
+/** The id that a removed item gets when it returns. */
+export const restoredItemId = (id: ItemId): ItemId => contentId('restored', id).slice(0, id.length) as ItemId;
+
 /** The id that a playlist gets when a backup is restored to another profile. */
 export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => contentId('restored', `${id}/${profile}`);
 

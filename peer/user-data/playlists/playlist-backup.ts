@@ -1,7 +1,7 @@
 // Backs up playlists, and works out what a playlist in a backup adds to the library.
 import { isDeepStrictEqual } from 'node:util';
 import type { Visibility } from '../../../lib/api/playlists.ts';
-import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
+import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import type { OfferedCount } from '../../../lib/user-data/kinds.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -12,7 +12,7 @@ import { PLAYLIST_LINE, type PlaylistLine, type SavedItem } from './playlist-lin
 import { adderOf, calledSongOf, ITEM, ITEM_KEY, PLAYLIST, withFileMark } from './playlist-records.ts';
 import type { Item, PlaylistContents } from './contents.ts';
 import type { Playlist, playlists as playlistKind } from './playlist.ts';
-import { copiedId, movedFinder, twinFinder } from './derived-ids.ts';
+import { copiedId, movedFinder, restoredItemId, twinFinder } from './derived-ids.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
 
 interface People {
@@ -22,9 +22,7 @@ interface People {
 
 /** A removal is final, so an item that returns needs a new id. Every merge derives the same one. */
 const usableId = (people: People, playlist: PlaylistId, item: ItemId): ItemId =>
-  people.playlists.isRemoved(playlist, item)
-    ? usableId(people, playlist, contentId('restored', item).slice(0, item.length) as ItemId)
-    : item;
+  people.playlists.isRemoved(playlist, item) ? usableId(people, playlist, restoredItemId(item)) : item;
 
 function toItem(record: SavedItem, playlist: PlaylistId, { people, idOf, unknown }: MergeTarget<People>): Item {
   const song = idOf(record.song);

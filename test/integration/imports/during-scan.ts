@@ -35,8 +35,8 @@ t.test('the preview and the result mention a scan, and songs that it finds after
   };
 
   const previewed = await importOf('Pier', 'Cliff');
-  t.match(await run(previewed, true), /still being scanned.*\nWait for the scan/);
-  t.match(await run(await importOf('Dune'), false), /still being scanned.*\nImport again/);
+  t.match(await run(previewed, true), /still being scanned/);
+  t.match(await run(await importOf('Dune'), false), /still being scanned/);
 
   await writeAlbum(attic.music, { artist: 'Ida Wren', album: 'Shore', year: 2003, titles: ['Pier'], format: 'flac' });
   await core.folders.rescan();

@@ -87,10 +87,8 @@ export const imports = {
   missingSongs: (songs: number): string =>
     plural(songs, { one: '1 song is not in your library', other: `${number(songs)} songs are not in your library` }),
   scanning: 'The music folders were still being scanned, so some of your songs may not have been found.',
-  waitForScan: 'Wait for the scan to finish before you import, or their ratings will be skipped.',
-  importAfterScan: 'Import again after the scan to get their ratings. Nothing is added twice.',
-  missingMore: 'They keep their places in playlists, and their plays and likes appear once you add the music.',
-  missingRatings: 'Ratings of missing music are skipped. Import again once you have it.',
+  missingMore:
+    'They keep their places in playlists, and their plays, likes, ratings and hidden marks apply once you add the music.',
   andMore: (songs: string): string => `and ${songs} more`,
   tooLarge: (name: string, most: string): string => `${name} is larger than ${most}`,
   expired: 'This import has expired. Choose the files again.',

@@ -89,10 +89,8 @@ export const imports: Texts['imports'] = {
       other: `${number(songs)} canciones no están en tu biblioteca`,
     }),
   scanning: 'Aún se estaban analizando las carpetas de música, así que puede que falten algunas de tus canciones.',
-  waitForScan: 'Espera a que termine el análisis antes de importar, o se omitirán sus valoraciones.',
-  importAfterScan: 'Vuelve a importar tras el análisis para obtener sus valoraciones. Nada se añade dos veces.',
-  missingMore: 'Conservan su sitio en las listas, y sus reproducciones y me gusta aparecerán cuando añadas la música.',
-  missingRatings: 'Se omiten las valoraciones de la música que falta. Vuelve a importar cuando la tengas.',
+  missingMore:
+    'Conservan su sitio en las listas, y sus reproducciones, me gusta, valoraciones y marcas de ocultación se aplicarán cuando añadas la música.',
   andMore: (songs) => `y ${songs} más`,
   tooLarge: (name, most) => `${name} ocupa más de ${most}`,
   expired: 'Esta importación ha caducado. Vuelve a elegir los archivos.',

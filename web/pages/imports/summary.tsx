@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import { entryFor } from '../../../lib/api/later-values.ts';
-import { IMPORT_COUNTS, isAheadOfScan, shownTally } from '../../../lib/user-data/import-counts.ts';
+import { hasWaitingData, IMPORT_COUNTS, isAheadOfScan, shownTally } from '../../../lib/user-data/import-counts.ts';
 import { number } from '../../locales/format.ts';
 import { imports as words, wishlist as wishlistWords } from '../../locales/later-texts.ts';
 import { OwnedShare, WishlistRow } from '../../widgets/wishlist/albums.tsx';
@@ -15,9 +15,9 @@ interface SummaryProps {
   readonly isDone: boolean;
 }
 
-/** Plays and likes of missing music are stored too. The summary doesn't say whether an earlier import has them. */
+/** Plays and marks of missing music are stored too. The summary doesn't say whether an earlier import has them. */
 export const hasAnythingNew = (summary: ImportSummaryJson): boolean =>
-  IMPORT_COUNTS.some((kind) => summary[kind].added > 0) || summary.plays.missing + summary.likes.missing > 0;
+  IMPORT_COUNTS.some((kind) => summary[kind].added > 0) || hasWaitingData(summary);
 
 function Missing({ summary: { missing, missingSongs, wishlist } }: Pick<SummaryProps, 'summary'>): VNode {
   if (missingSongs > FEW_SONGS && wishlist?.total)
@@ -100,13 +100,8 @@ export function Summary({ summary, isDone }: SummaryProps): VNode {
       {summary.albumPlaylists !== undefined && <p>{words.albumPlaylists(summary.albumPlaylists)}</p>}
       {summary.droppedDates !== undefined && <p>{words.droppedDates(summary.droppedDates)}</p>}
       {summary.dates.added > 0 && <p>{words.sharedDates}</p>}
-      {isAheadOfScan(summary) && (
-        <p>
-          {words.scanning} {isDone ? words.importAfterScan : words.waitForScan}
-        </p>
-      )}
+      {isAheadOfScan(summary) && <p>{words.scanning}</p>}
       {summary.missingSongs > 0 && <Missing summary={summary} />}
-      {summary.ratings.missing > 0 && <p>{words.missingRatings}</p>}
     </>
   );
 }

@@ -25,7 +25,7 @@ export interface KnownNamesOptions {
   readonly self: PeerId;
   readonly database: Database;
   readonly catalog: Pick<Catalog, 'current'>;
-  readonly storedNames: Pick<StoredNames, 'find' | 'own'>;
+  readonly storedNames: Pick<StoredNames, 'find' | 'own' | 'stored'>;
 }
 
 export class KnownNames {
@@ -70,6 +70,9 @@ export class KnownNames {
   /** The owner may never return, but the computers with copies have its names. */
   async #fromCopies(copied: CopiedFile): Promise<FileName[]> {
     const { catalog, storedNames } = this.#options;
+    const stored = await storedNames.stored(copied).catch(() => []);
+    if (stored.length > 0) return [...stored];
+
     const copiers = catalog.current?.holders.copiesOf(copied.payload).map(({ peer }) => peer) ?? [];
     return [...((await storedNames.find(copied, copiers).catch(() => undefined)) ?? [])];
   }

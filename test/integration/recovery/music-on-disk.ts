@@ -127,6 +127,8 @@ t.test("names reach another computer's copies, and put songs back where they wer
   await rename(join(second, 'diary'), join(second, 'journal'));
   const before = await both();
   await holds(t, join(hall.data, 'cache'), before);
+  await attic.peer.stop();
+  await eventually(async () => (await hall.peer.core.session()).members.isOnline(attic.peer.core.id), false);
   await hall.run('restore', '--computer', 'attic', '--to', beside(hall, 'out'), '--original-names');
   t.strictSame(await hashesIn(beside(hall, 'out')), before);
 
@@ -155,7 +157,7 @@ t.test('the earlier version of a song is not counted as a deleted song', async (
   t.equal((await hashesIn(to))['Für später/b-side (2).FLAC'], files['Für später/b-side.FLAC']);
 });
 
-t.test('a computer without a copy only gets the names of files that are lost', async (t) => {
+t.test('a computer in an open house only gets the names of files that are lost', async (t) => {
   const folders = await home(t);
   await fill(folders.music, { 'diary/monday.flac': song('Monday', 320), 'old.flac': song('Old', 330) });
   const files = await hashesIn(folders.music);
@@ -167,6 +169,9 @@ t.test('a computer without a copy only gets the names of files that are lost', a
   const restore = (...args: string[]) => den.run('restore', ...args, '--to', den.music, '--original-names');
   t.match(await restore('--computer', 'attic'), { code: 1, stdout: /file names are not passed on/ });
   t.strictSame(await hashesIn(den.music), {});
+  const withCopy = await hall.run('restore', '--computer', 'attic', '--to', hall.music, '--original-names');
+  t.match(withCopy, { code: 1, stdout: /file names are not passed on/ }, 'a visitor may have copies too');
+  t.strictSame(await hashesIn(hall.music), {});
 
   await rm(join(attic.music, 'old.flac'));
   for (const each of [hall, den]) await eventually(async () => (await each.api.get('trash')).total, 1);

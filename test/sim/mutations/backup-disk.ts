@@ -69,7 +69,7 @@ export const BACKUP_DISK: readonly Mutation[] = [
     patches: [{ file: 'peer/copies/names/disclosure.js', find: 'names.length === 0', replace: 'true' }],
     trace: {
       file: 'recovery/music-on-disk',
-      claim: 'a computer without a copy only gets the names of files that are lost',
+      claim: 'a computer in an open house only gets the names of files that are lost',
     },
   },
 ];

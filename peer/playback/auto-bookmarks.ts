@@ -1,5 +1,6 @@
 // Watches the queues, and bookmarks long recordings and audiobooks as people listen to them. Each queue is watched by the
-// peer that its first device is connected to, so there is one writer, and speakers need no open page.
+// peer that its first device is connected to, so there is one writer, and speakers need no open page. A queue
+// that someone other than its owner has moved saves nothing (other-people.ts).
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { positionMsAt, RENEWAL_MS, renewalIntervalMs } from '../../lib/playback/follower.ts';
@@ -123,7 +124,7 @@ export class AutoBookmarks {
     for (const { profile, device, devices, queue, place, now } of queues) {
       const id = queue.songs[place.index];
       const song = id && library.song(id);
-      if (!song || !isResumable(song) || profile === PARTY.profile) continue;
+      if (!song || !isResumable(song) || profile === PARTY.profile || queue.sounding?.isMovedByOthers) continue;
 
       const { isRenewed, placeAt = now } = queue.sounding ?? {};
       found.set(`${profile}/${device}`, {

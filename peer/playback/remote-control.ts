@@ -19,6 +19,7 @@ import {
   type Sounding,
 } from '../user-data/queues/queue.ts';
 import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
+import { otherPeopleAfter, type OthersContext } from './other-people.ts';
 import {
   devicesOf,
   indexAfter,
@@ -48,11 +49,8 @@ const EMPTY: Queue = {
   isComplete: true,
 };
 
-export interface UpdateContext {
+export interface UpdateContext extends OthersContext {
   readonly lamport: Lamport;
-  /** Time on the shared clock. */
-  readonly now: Millis;
-  readonly lengthOf: LengthOf;
   readonly nameOf: (profile: Profile) => string;
   /** Where the queue's owner left a long recording; 0 for other songs. */
   readonly resumeAt: (song: SongId) => Millis;
@@ -190,8 +188,11 @@ export function changesFor(
   if (ended !== undefined && ended !== currentOf(before)) return [];
 
   const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
-  const changed = { ...owner, queue: updated(update, own, owner.device, moment), moved: update.move?.entry };
+  const after = updated(update, own, owner.device, moment);
+  const sounding = after.sounding && { ...after.sounding, ...otherPeopleAfter(update, { before: own, after }, moment) };
+  const changed = { ...owner, queue: { ...after, sounding }, moved: update.move?.entry };
   if (update.devices === undefined) return [changed];
+
   const followed = queuesByDevice(all);
   const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...update.devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
@@ -222,6 +223,8 @@ export function withoutDevices(
         repeat: queue.sounding?.repeat ?? 'off',
         pressed: queue.sounding?.pressed ?? 1,
         speed: queue.sounding?.speed ?? NORMAL_SPEED,
+        lentTo: queue.sounding?.lentTo,
+        isMovedByOthers: queue.sounding?.isMovedByOthers,
       },
     },
   };

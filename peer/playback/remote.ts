@@ -11,7 +11,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
 import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
-import { PARTY } from '../user-data/base/profile.ts';
+import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
@@ -119,14 +119,18 @@ export class Remote {
     });
   }
 
-  /** @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, TOO_LARGE */
-  async change(owner: Owner, update: QueueUpdate): Promise<Acknowledgement> {
+  /** @param by the account that asks for it, if any
+   *  @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, TOO_LARGE */
+  async change(owner: Owner, update: QueueUpdate, by?: Profile): Promise<Acknowledgement> {
     const isAtParty = isParty({ profile: owner.who.profile, device: owner.device });
     if (isAtParty && EDITS.some((field) => update[field] !== undefined))
       throw new PeerError('BAD_USAGE', "votes decide the order of a party's songs");
+
     const [library, lengthOf] = await Promise.all([this.#options.library(), this.#lengths()]);
     await this.#checkExplicit(owner, update, library);
     const first = await this.#firstSongs(owner, update);
+    const borrowers = await this.#borrowers(owner, update);
+
     const acknowledgement = await this.#options.people((people) =>
       people.queues.change(
         (lamport) => {
@@ -140,6 +144,8 @@ export class Remote {
             isResumable: (song: SongId) => resumes(library, song),
             isBook: (song: SongId) => isAudiobook(library.song(song)),
             first,
+            borrowers,
+            isBySomeoneElse: by !== undefined && by !== owner.who.profile,
           };
           return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
         },
@@ -149,6 +155,18 @@ export class Remote {
     );
     if (isAtParty) await this.#takeTurn();
     return acknowledgement;
+  }
+
+  /** The other people who are logged in on the devices that an update chooses. */
+  async #borrowers({ who, device }: Owner, { devices = [] }: QueueUpdate): Promise<ReadonlyMap<DeviceId, Profile>> {
+    const others = devices.filter((id) => id !== device);
+    // Listing the devices means asking the other computers, so it is avoided where possible.
+    const mayBeLent = others.length > 0 && (await this.#options.people(({ accounts }) => accounts.all().length > 0));
+    const chosen = mayBeLent ? (await this.allDevices()).filter(({ id, person }) => person && others.includes(id)) : [];
+    return this.#options.people(({ profiles }) => {
+      const users = chosen.map(({ id, person }) => [id, profiles.idOf(person)] as const);
+      return new Map(users.filter(([, profile]) => profile !== who.profile));
+    });
   }
 
   /** Storing a queue drops its explicit songs. If that would leave nothing of a request, it is refused instead.

@@ -30,10 +30,11 @@ export async function isSomeoneElses(core: Core, device: DeviceId, profile: Prof
 }
 
 /** The queues that a viewer may see. They include a private queue that its owner has sent to the viewer's device,
- *  because that device has to play it. */
+ *  because that device has to play it, but not one that was sent to an earlier user of that device. */
 export async function queuesFor(core: Core, viewer: Viewer): Promise<readonly HouseQueue[]> {
   const all = await core.remote.queues();
-  const isLent = ({ device, devices }: HouseQueue): boolean => devices.some((id) => id !== device);
+  const isLent = ({ queue }: HouseQueue): boolean =>
+    queue.sounding?.lentTo?.some((one) => one === viewer.profile) ?? false;
   const mayBeSeen = all.filter((queue) => viewer.seesListeningOf(queue.profile) || isLent(queue));
   // Listing the devices means asking the other computers, so it is avoided where possible.
   if (mayBeSeen.every(({ profile }) => viewer.seesListeningOf(profile))) return mayBeSeen;

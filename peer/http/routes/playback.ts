@@ -85,7 +85,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
       if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
     const owner = { who, device: params.id };
     await checkDevicesCanPlay(core, owner, body);
-    return written(core.remote.change(owner, body));
+    return written(core.remote.change(owner, body, viewer.profile));
   },
 
   'GET /api/autoplay': async (call) => {

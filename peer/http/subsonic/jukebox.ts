@@ -55,11 +55,13 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
 }
 
-async function change({ peer, who }: Call, { speaker, queue }: Jukebox, wish: QueueUpdate): Promise<void> {
+async function change(call: Call, { speaker, queue }: Jukebox, wish: QueueUpdate): Promise<void> {
+  const { peer, who } = call;
   const owner = queue
     ? { who: { profile: queue.profile, name: queue.person }, device: queue.device }
     : { who, device: speaker.id };
-  await peer.remote.change(owner, { ...(queue === undefined && { devices: [speaker.id] as DeviceId[] }), ...wish });
+  const update = { ...(queue === undefined && { devices: [speaker.id] as DeviceId[] }), ...wish };
+  await peer.remote.change(owner, update, (await viewerOf(call)).profile);
 }
 
 /** @throws PeerError TOO_LARGE */

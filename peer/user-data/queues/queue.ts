@@ -31,6 +31,10 @@ export interface Sounding {
   readonly isRenewed?: boolean;
   /** The speed that the listener chose for a book, which an older computer drops too. See `speedOf`. */
   readonly speed?: number;
+  /** The other people to whose devices the queue was sent. */
+  readonly lentTo?: readonly Profile[] | undefined;
+  /** Whether someone else has started or moved the queue since its owner last pressed Play. */
+  readonly isMovedByOthers?: boolean | undefined;
 }
 
 /** Playback stops at a time on the shared clock, or at the end of an entry. */

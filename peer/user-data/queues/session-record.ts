@@ -10,6 +10,7 @@ import { NORMAL_SPEED, SPEED_MAX, SPEED_MIN } from '../../../lib/playback/speed.
 import * as codec from '../../../lib/records/codecs.ts';
 import { valueOf } from '../../../lib/records/values.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
+import { profileField } from '../base/profile.ts';
 import { type Position, positionField } from '../playlists/position.ts';
 import type { Repeat, Sleep, Sounding } from './queue.ts';
 
@@ -83,6 +84,8 @@ const SOUNDING = codec.tuple({
   /** When someone last pressed a button. Without it, choosing the devices counts as the last press. */
   pressed: codec.withDefault<Lamport | undefined>(codec.lamport, undefined),
   longRecording: codec.lenient(LONG_RECORDING),
+  lentTo: codec.lenient(codec.list(profileField, { most: QUEUE_DEVICES_MAX })),
+  isMovedByOthers: codec.lenient(codec.boolean),
 });
 
 /** Empty fields at the end are left out. */
@@ -93,7 +96,11 @@ function trimmed(elements: readonly unknown[]): unknown[] {
 function encodeSounding(sounding: Sounding, writtenAt: WallClock): unknown[] {
   const { devices, isRenewed = false, speed = NORMAL_SPEED } = sounding;
   const longRecording = isRenewed || speed !== NORMAL_SPEED ? { isRenewed, speed } : undefined;
-  return trimmed(SOUNDING.encode({ ...sounding, devices: [...devices], writtenAt, longRecording }));
+  const others = {
+    lentTo: sounding.lentTo?.length ? [...sounding.lentTo] : undefined,
+    isMovedByOthers: sounding.isMovedByOthers || undefined,
+  };
+  return trimmed(SOUNDING.encode({ ...sounding, devices: [...devices], writtenAt, longRecording, ...others }));
 }
 
 /** Every version writes the fields of `SOUNDING` from `writtenAt` to `repeat`. */
@@ -107,8 +114,18 @@ const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: SOUND
 function soundingAt(at: WallClock, wire: unknown): Sounding | undefined {
   if (wire === undefined || SOUNDING_TIME.decode(wire).writtenAt !== at) return undefined;
 
-  const { devices, chosen, placeAt, repeat, pressed = chosen, longRecording } = SOUNDING.decode(wire);
-  return { devices, chosen, placeAt, repeat, pressed, ...longRecording };
+  const { devices, chosen, placeAt, repeat, pressed = chosen, longRecording, ...others } = SOUNDING.decode(wire);
+  const { lentTo, isMovedByOthers } = others;
+  return {
+    devices,
+    chosen,
+    placeAt,
+    repeat,
+    pressed,
+    ...longRecording,
+    ...(lentTo && { lentTo }),
+    ...(isMovedByOthers && { isMovedByOthers }),
+  };
 }
 
 const CURSOR = codec.tuple({

@@ -77,7 +77,7 @@ function declareAccounts(user: Command, all: AllOptions): void {
     .action(async (name, options) => (await commands()).add(name, all(options)));
 
   commandWithLogin(user, 'password')
-    .description('Change a password and log the person out; their music apps keep working')
+    .description('Change a password and log the person out, also in their music apps')
     .argument('<name>', 'Their name')
     .addHelpText(
       'after',

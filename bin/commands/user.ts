@@ -107,7 +107,7 @@ export async function password(name: string, options: UserOptions): Promise<void
   );
   const lines = [
     `Changed the password for ${name}. Anyone who used the old one must log in again.`,
-    `Their music apps keep working. To revoke the password of one, find it with \`user list\` and run: ${program} user app-remove NAME APP`,
+    `Each of their music apps needs a new password too: ${program} user app-password NAME LABEL`,
   ];
   tellWritten(options, written, lines.map((line) => printable(line)).join('\n'));
 }

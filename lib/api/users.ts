@@ -108,7 +108,7 @@ export const userRoutes = {
     response: UserSchema,
   },
   'POST /api/users/password': {
-    summary: "Change a person's password, which ends their logins. App passwords keep working.",
+    summary: "Change a person's password, which ends their logins and revokes their app passwords",
     audience: 'member',
     body: input({ user, password }),
     response: WrittenSchema,

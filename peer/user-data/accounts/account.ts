@@ -119,6 +119,11 @@ const nameTaken = (name: string): PeerError =>
 
 const noSuchPerson = (): PeerError => new PeerError('NOT_FOUND', 'there is no such person; they may have been removed');
 
+const appRemoval = (account: AccountId, app: AppId): Change => ({
+  key: APP_KEY.of({ account, part: app }),
+  value: null,
+});
+
 export class Accounts {
   readonly #writer: Writer;
   readonly #data: () => AccountData;
@@ -334,13 +339,15 @@ export class Accounts {
       .map(({ id, name }) => this.#removal(id, name));
   }
 
-  /** Ends all logins too. @throws PeerError BAD_USAGE, NOT_FOUND */
+  /** Ends all logins too, and revokes the passwords of the person's music apps.
+   *  @throws PeerError BAD_USAGE, NOT_FOUND */
   async setPassword(id: AccountId, password: string): Promise<Acknowledgement> {
     const hash = await hashPassword(password);
     const joining = await this.#joinChanges(this.account(id), password, hash);
     return this.#change(id, ({ name }) => [
       { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name }) },
       ...joining,
+      ...this.apps(id).map((app) => appRemoval(id, app.id)),
     ]);
   }
 
@@ -417,7 +424,7 @@ export class Accounts {
 
   /** @throws PeerError NOT_FOUND */
   removeApp(id: AccountId, app: AppId): Promise<Acknowledgement> {
-    return this.#change(id, () => [{ key: APP_KEY.of({ account: id, part: app }), value: null }]);
+    return this.#change(id, () => [appRemoval(id, app)]);
   }
 
   /** Records that an app was used, at most once a day. */

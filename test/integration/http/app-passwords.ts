@@ -136,3 +136,16 @@ t.test('a revoked password ends the stream that runs and all new calls on anothe
   await last;
   t.notOk(playing.complete, 'until the person is removed');
 });
+
+t.test("a new password logs out that person's music apps, and nobody else's", async (t) => {
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
+  const appOf = async (user: string): Promise<MusicApp> => {
+    const { json } = await asMachine(peer, '/api/users/app-password', { user, label: 'Phone' });
+    return new MusicApp(peer.httpUrl, { apiKey: json.password });
+  };
+  const apps = [await appOf('Anna'), await appOf('Ben'), await appOf('Ben')];
+  await (await browserOf(peer, 'Ben')).ask('/api/users/password', { user: 'Ben', password: 'eight blue boats' });
+  apps.push(await appOf('Ben'));
+  const statuses = await Promise.all(apps.map(async (app) => (await app.ask('ping')).status));
+  t.strictSame(statuses, ['ok', 'failed', 'failed', 'ok']);
+});

@@ -54,7 +54,7 @@ t.test('retire passes password resets to the computer that is named, and to no o
   t.has(await laptop.run('forget', 'attic'), { code: 0, stderr: '' });
   t.match(await reset(laptop, 'Anna'), { code: 1, stderr: /run this on desk/ });
   t.match(await reset(desk, 'Ben'), { code: 1, stderr: /run this on laptop, or .*--as 'Anna'/ });
-  t.match(await reset(desk, 'Anna'), { code: 0, stdout: /music apps keep working.*user app-remove/ });
+  t.match(await reset(desk, 'Anna'), { code: 0, stdout: /music apps needs a new password.*user app-password/ });
   await t.resolves(browserOf(desk.peer, 'Anna', NEW_PASSWORD));
   await t.resolves(browserOf(desk.peer, 'Ben'));
 });

@@ -192,7 +192,7 @@ export const playRoutes = {
     response: WrittenSchema,
   },
   'POST /api/history/forget': {
-    summary: "Clear a profile's listening history, including skips",
+    summary: "Clear a profile's listening history, including skips. In an open house, this needs the computer's login.",
     audience: 'listener',
     body: input({ profile }),
     response: WrittenSchema,

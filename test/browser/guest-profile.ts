@@ -25,11 +25,16 @@ t.test("other guests' plays and a playlist whose name is taken stay with Guest",
     const { id } = await api('/api/playlists', { profile: 'Guest', name, songs: [song] });
     return { route: 'POST /api/playlists', id };
   };
-  const enterName = async (name: string, actions: readonly object[], toast: string): Promise<void> => {
+  const enterName = async (
+    name: string,
+    actions: readonly object[],
+    toast: string,
+    url = peer.httpUrl,
+  ): Promise<void> => {
     const page = await browser.newPage({ reducedMotion: 'reduce' });
     page.setDefaultTimeout(4 * SOON_MS);
     await page.addInitScript(`localStorage.setItem('guest-activity', ${JSON.stringify(JSON.stringify({ actions }))})`);
-    await page.goto(peer.httpUrl);
+    await page.goto(url);
     await page.getByRole('button', { name: 'Enter your name' }).click();
     await page.getByRole('textbox', { name: 'Your name' }).fill(name);
     await page.keyboard.press('Enter');
@@ -51,6 +56,8 @@ t.test("other guests' plays and a playlist whose name is taken stay with Guest",
   ]);
 
   await api('/api/history/forget', { profile: 'Guest' });
-  await enterName('Cleo', [await playAsGuest()], 'Moved what you saved as Guest to Cleo');
+  await enterName('Cleo', [await playAsGuest()], 'Moved what you saved as Guest to Cleo', peer.loginLink());
   t.strictSame(await playsOf('Cleo', 'Guest'), [1, 0], 'the only guest takes her plays along');
+  await enterName('Dora', [await playAsGuest()], 'Moved what you saved as Guest to Dora');
+  t.strictSame(await playsOf('Dora', 'Guest'), [1, 1], "without the computer's login, no history is cleared");
 });

@@ -84,6 +84,10 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
   const [song] = await songsOf(peer);
   await peer.core.people(({ plays }) => plays.played(profileNamed('Dora'), song!.id as SongId, { listenedMs: 20_000 }));
+  await page.getByText('to clear your history, first').waitFor();
+  const mixPage = page.url();
+  await page.goto(peer.loginLink());
+  await page.goto(mixPage);
   await page.getByRole('button', { name: 'Clear listening history' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Clear listening history' }).click();
   await historyIs('her history is cleared', ({ plays }) => plays === 0);

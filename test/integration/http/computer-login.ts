@@ -6,6 +6,7 @@ import t from 'tap';
 import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
 import { openHttp } from '../../../peer/http/server/server.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
@@ -288,4 +289,17 @@ t.test('the browser that restores a private house keeps its login throughout, ev
   t.strictSame(meanwhile, ['computer', 'none']);
   await peer.stop();
   t.equal(await loginsOf(desktop.at((await settledPeer(t, where)).httpUrl)), 'computer');
+});
+
+t.test("in an open house, clearing a history needs the computer's login", async (t) => {
+  const peer = await settledPeer(t, await home(t));
+  const browser = new Browser(peer.httpUrl);
+  const clearedAt = () => peer.core.people(({ plays }) => plays.historyOf(profileNamed('Anna').profile).clearedAt);
+  const refused = await browser.ask('/api/history/forget', { profile: 'Anna' });
+  t.match(refused, { status: 403, json: { error: { reason: 'needsComputerLogin' } } });
+  t.equal(await clearedAt(), 0);
+
+  await browser.ask((await asMachine(peer, '/api/login-link', {})).json.url);
+  t.equal((await browser.ask('/api/history/forget', { profile: 'Anna' })).status, 200);
+  t.not(await clearedAt(), 0);
 });

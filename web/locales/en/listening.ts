@@ -33,5 +33,6 @@ export const historySettings = {
       one: 'This removes 1 play from your history on all computers.',
       other: `This removes ${number(plays)} plays from your history on all computers.`,
     }),
+  forgetNeedsLogin: 'Anyone can use your name in an open house, so to clear your history, first [allow this device].',
   forgotten: 'Listening history cleared',
 };

@@ -16,7 +16,8 @@ export const welcome = {
   imported: 'Your import is saved. Your wishlist shows which music to get first.',
   inBackup: 'In a backup',
   folderMore: 'Your files are never modified, and any other computers in your house back them up.',
-  isOpen: 'Anyone on your Wi-Fi can listen until you [make your house private].',
+  isOpen:
+    'Anyone on your Wi-Fi can play and download your music, edit playlists, see what you play and add a computer, until you [make your house private].',
   noSongs: 'No songs have been found in these folders yet.',
   name: 'What’s your name?',
   nameMore: 'Everyone in the house gets their own likes and playlists.',

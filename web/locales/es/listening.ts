@@ -33,5 +33,7 @@ export const historySettings: Texts['historySettings'] = {
       one: 'Se borrará una escucha en todos los ordenadores.',
       other: `Se borrarán ${number(plays)} escuchas en todos los ordenadores.`,
     }),
+  forgetNeedsLogin:
+    'En una casa abierta cualquiera puede usar tu nombre, así que para borrar tu historial, primero [autoriza este dispositivo].',
   forgotten: 'Historial de escucha borrado',
 };

@@ -16,7 +16,8 @@ export const welcome: Texts['welcome'] = {
   imported: 'Tu importación está guardada. Tu lista de deseos te dice qué música conseguir primero.',
   inBackup: 'En un respaldo',
   folderMore: 'Tus archivos nunca se modifican, y si tienes otros ordenadores, los respaldan.',
-  isOpen: 'Cualquiera en tu wifi puede escuchar hasta que [hagas privada tu casa].',
+  isOpen:
+    'Cualquiera en tu wifi puede escuchar y descargar tu música, editar listas, ver lo que escuchas y añadir un ordenador, hasta que [hagas privada tu casa].',
   noSongs: 'Aún no se han encontrado canciones en estas carpetas.',
   name: '¿Cómo te llamas?',
   nameMore: 'Cada persona de la casa tiene sus propios favoritos y listas.',

@@ -85,9 +85,10 @@ export async function moveGuestActivity(owner: string): Promise<void> {
     saveGuestActivity({ actions: actions.slice(i + 1), owner });
   }
   saveGuestActivity({ actions: [] });
-  // Single plays can't be removed, so Guest's history is only cleared if nobody else has added to it.
+  // Single plays can't be removed, so Guest's history is only cleared if nobody else has added to it. That
+  // needs the computer's login.
   const guest = { profile: NOBODY };
-  if (plays > 0 && (await api('GET /api/history', { query: guest })).plays === plays)
+  if (plays > 0 && session.value?.owner && (await api('GET /api/history', { query: guest })).plays === plays)
     await api('POST /api/history/forget', { body: guest });
   showToast(isComplete ? words.moved(owner) : words.partlyMoved(owner));
 }

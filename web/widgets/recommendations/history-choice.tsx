@@ -1,11 +1,12 @@
 // Whether suggestions may use what somebody hears, and the way to have it forgotten.
 import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
-import { profile } from '../../api/session.ts';
+import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { historySettings as words } from '../../locales/later-texts.ts';
+import { withLink } from '../settings/settings-link.tsx';
 
 export function HistoryChoice() {
   const name = profile.value;
@@ -33,9 +34,13 @@ export function HistoryChoice() {
         />
         {words.counts}
       </label>
-      <Button class="bad" disabled={!known?.plays} onClick={ask}>
-        {words.forget}
-      </Button>
+      {session.value?.open && !session.value.owner ? (
+        <p class="soft">{withLink(words.forgetNeedsLogin, 'logins')}</p>
+      ) : (
+        <Button class="bad" disabled={!known?.plays} onClick={ask}>
+          {words.forget}
+        </Button>
+      )}
     </div>
   );
 }

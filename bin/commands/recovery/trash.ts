@@ -26,6 +26,9 @@ export async function deletedSongs(client: Client, words: readonly string[]): Pr
   );
 }
 
+const ONLY_OWN_DELETIONS =
+  'In an open house, disks on other computers only remove the songs that were deleted on this one';
+
 function leftElsewhereText(songs: readonly DeletedSongJson[]): string | undefined {
   const left = leftElsewhere(songs);
   if (!left) return undefined;
@@ -46,7 +49,13 @@ export async function emptyTrash(
   // A backup disk holds on to the songs of a mass deletion, even after the trash has stopped listing them.
   const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
   const heldText = plural(held, disks.some(({ heldLeftOut }) => heldLeftOut) ? 'song' : 'deleted song');
+
+  const { network, peer } = await client.status();
+  const hasHeldElsewhere =
+    words.length === 0 && disks.some(({ computer, heldSongs }) => heldSongs > 0 && computer.id !== peer.id);
   const stays = leftElsewhereText(songs);
+  const diskNote =
+    network.open && hasHeldElsewhere ? ONLY_OWN_DELETIONS : 'The backup disks will remove their deleted songs';
 
   if (songs.length > 0) {
     const output = options.json ? process.stderr : process.stdout;
@@ -62,6 +71,6 @@ export async function emptyTrash(
 
   const result = await (words.length > 0 ? removeFromTrash : emptyListedTrash)(client, songs);
   const line = songs.length > 0 ? `Removed ${plural(result.removed, 'song')} from the trash` : 'The trash is empty';
-  const note = stays ?? (held > 0 ? 'The backup disks will remove their deleted songs' : undefined);
+  const note = stays ?? (held > 0 ? diskNote : undefined);
   tellWritten(options, { ...result, songs }, note ? `${line}. ${note}` : line);
 }

@@ -99,5 +99,6 @@ export const backupDisks = {
     `${name} still keeps ${common.songs(songs)} that you no longer share. Add the music folder again on its computer, or empty the trash if that was on purpose.`,
   alsoHeld: (songs: number): string => `It also keeps ${common.songs(songs)} that you changed or deleted.`,
   emptyMore: 'Your backup disks will permanently lose the deleted songs too.',
+  emptyElsewhere: 'In an open house, disks on other computers only remove the songs that were deleted on this one.',
   emptyHeld: 'The deleted songs on your backup disks will be permanently removed. This can’t be undone.',
 };

@@ -97,5 +97,7 @@ export const backupDisks: Texts['backupDisks'] = {
     `${name} aún conserva ${common.songs(songs)} que ya no compartes. Vuelve a añadir la carpeta de música en su ordenador o, si fue a propósito, vacía la papelera.`,
   alsoHeld: (songs) => `También conserva ${common.songs(songs)} que has modificado o eliminado.`,
   emptyMore: 'Las canciones eliminadas también se borrarán definitivamente de tus discos de respaldo.',
+  emptyElsewhere:
+    'En una casa abierta, los discos de otros ordenadores solo borran las canciones que se eliminaron en este.',
   emptyHeld: 'Las canciones eliminadas se borrarán definitivamente de tus discos de respaldo. No se puede deshacer.',
 };

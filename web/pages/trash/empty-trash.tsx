@@ -3,7 +3,8 @@ import type { VNode } from 'preact';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import { emptyListedTrash, leftElsewhere, readTrash, removeFromTrash } from '../../../lib/api/trash-client.ts';
 import { api } from '../../api/client.ts';
-import { houseDisks } from '../../api/status.ts';
+import { session } from '../../api/session.ts';
+import { houseDisks, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
@@ -17,13 +18,18 @@ function consequences(songs: readonly DeletedSongJson[]): string {
   return words.emptyMore(songs.length) + (houseDisks.value.length > 0 ? ` ${backupDisks.emptyMore}` : '');
 }
 
+function heldConsequences(): string {
+  const hasDiskElsewhere = houseDisks.value.some(({ computer }) => computer.id !== status.value?.peer.id);
+  return backupDisks.emptyHeld + (session.value?.open && hasDiskElsewhere ? ` ${backupDisks.emptyElsewhere}` : '');
+}
+
 export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = false } = {}): void {
   const lines = songs
     .slice(0, LISTED_MAX)
     .map(({ title, artist, album }) => [title, artist, album].filter(Boolean).join(' · '));
   askToConfirm({
     title: isWholeTrash ? words.emptyTitle : words.deleteTitle,
-    text: isWholeTrash && songs.length === 0 ? backupDisks.emptyHeld : consequences(songs),
+    text: isWholeTrash && songs.length === 0 ? heldConsequences() : consequences(songs),
     items: songs.length > LISTED_MAX ? [...lines, words.more(songs.length - LISTED_MAX)] : lines,
     action: isWholeTrash ? words.empty : words.delete,
     act: () => (isWholeTrash ? emptyListedTrash : removeFromTrash)({ api }, songs),

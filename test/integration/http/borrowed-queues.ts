@@ -32,11 +32,11 @@ async function places(): Promise<string[]> {
   return saved.map(({ song, positionMs }) => `${songs.indexOf(song) + 1}:${Math.floor(positionMs / 60_000)}`).sort();
 }
 
-async function annaListensOn(device: DeviceId, { playing = false } = {}): Promise<void> {
+async function annaListensOn(device: DeviceId): Promise<void> {
   await anna.ask(QUEUE, { songs, devices: [device], positionMs: 120_000, playing: true });
   await places();
-  await anna.ask(QUEUE, { playing });
-  await places();
+  await anna.ask(QUEUE, { playing: false });
+  await eventually(places, ['1:2']);
 }
 
 t.test("a browser's next user doesn't get its last user's private queue", async (t) => {
@@ -86,7 +86,7 @@ t.test('nobody else moves the place of someone whose listening is shared, until 
     t.strictSame(await places(), ['1:2'], way);
   }
   await anna.ask(QUEUE, { playing: true });
-  t.ok((await places()).includes('2:0'));
+  t.equal(...(await eventually(async () => (await places()).includes('2:0'), true)));
 });
 
 t.test("her place follows her book on someone else's device, which reports the next part and pauses", async (t) => {
@@ -96,5 +96,5 @@ t.test("her place follows her book on someone else's device, which reports the n
   await places();
   await ben.ask(QUEUE, { index: 1, positionMs: 0 });
   await ben.ask(QUEUE, { playing: false });
-  t.strictSame(await places(), ['2:0']);
+  t.strictSame(...(await eventually(places, ['2:0'])));
 });

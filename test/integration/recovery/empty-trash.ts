@@ -84,6 +84,7 @@ t.test("a visitor's computer empties only its own trash, and says so", async (t)
   await settled(nas, laptop, visitor);
   t.strictSame(await trashOf(visitor.api), []);
   t.strictSame(await trashOf(nas.api), ['Diary', 'Heron', 'Punt']);
+  await laptop.run('empty-trash', 'diary');
   await checkAlbumRestores();
 
   t.notMatch((await laptop.run('empty-trash')).stdout, /open house/);

@@ -127,10 +127,6 @@ t.test("names reach another computer's copies, and put songs back where they wer
   await rename(join(second, 'diary'), join(second, 'journal'));
   const before = await both();
   await holds(t, join(hall.data, 'cache'), before);
-  await attic.peer.stop();
-  await eventually(async () => (await hall.peer.core.session()).members.isOnline(attic.peer.core.id), false);
-  await hall.run('restore', '--computer', 'attic', '--to', beside(hall, 'out'), '--original-names');
-  t.strictSame(await hashesIn(beside(hall, 'out')), before);
 
   await rename(join(second, 'journal'), beside(attic, 'bin 1'));
   await rename(join(attic.music, 'Für später'), beside(attic, 'bin 2'));
@@ -140,6 +136,12 @@ t.test("names reach another computer's copies, and put songs back where they wer
   t.strictSame(await readdir(hall.music), []);
   t.match(await attic.run('restore', '--deleted', '--in-place'), { code: 0, stdout: /Restored 2 of 2/ });
   t.strictSame(await both(), before);
+
+  await eventually(async () => (await hall.api.get('trash')).total, 0);
+  await attic.peer.stop();
+  await eventually(async () => (await hall.peer.core.session()).members.isOnline(attic.peer.core.id), false);
+  await hall.run('restore', '--computer', 'attic', '--to', beside(hall, 'out'), '--original-names');
+  t.strictSame(await hashesIn(beside(hall, 'out')), before);
 });
 
 t.test('the earlier version of a song is not counted as a deleted song', async (t) => {

@@ -1,6 +1,7 @@
 // Why songs can't be copied or counted: a lack of space, and files that can't be read.
 import type { ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
 import { shortId } from '../../lib/ids.ts';
+import type { Named } from '../../lib/problems/kinds.ts';
 import { type House, runOnComputer } from './advice.ts';
 import { formatBytes, plural, printable } from './text.ts';
 
@@ -34,3 +35,6 @@ export function unreadableText({ id, name, songs, folders, folderNames }: Unread
   const uncounted = songs > 0 ? `, so ${plural(songs, 'song')} ${songs === 1 ? "isn't" : "aren't"} counted there` : '';
   return `${computer} can't read its music folder${folders === 1 ? '' : 's'}${names}${uncounted}`;
 }
+
+export const checkingText = ({ id, name }: Named): string =>
+  `${printable(name) || shortId(id)} found a damaged file, so it doesn't count until it has checked the rest`;

@@ -18,6 +18,7 @@ export const NOT_HANDED_OVER =
 export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'copyOnly' | 'trash'>): string {
   const { songs = 0, leftBehind = 0 } = status.copyOnly ?? {};
   const deleted = status.trash?.onlyHere ?? 0;
+  const onDisk = leaving.verification?.onlyOnDisk ?? 0;
   return [
     songs > 0 &&
       `The other computers keep ${plural(songs, 'song')} as copies. ` +
@@ -28,6 +29,9 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
     leftBehind > 0 &&
       `Not handed over: ${plural(leftBehind, 'song')} from a previous house. ` +
         `Before you erase this computer, run this here: ${restoreCopiesCommand()}`,
+    onDisk > 0 &&
+      `Only a backup disk has ${plural(onDisk, 'song')}, because no other computer has enough space. Keep that disk connected. ` +
+        `To make room before you run this again, ${runOn('another computer', 'storage --cache SIZE')}`,
     doneText(leaving, deleted + leftBehind > 0 ? 'Everything else' : 'Everything'),
   ]
     .filter((line) => line !== false)

@@ -7,6 +7,10 @@ export const offlineComputers = array(object({ id, name: text, seenAtMs: count }
   description: 'The offline computers that this relies on, and when each was last seen',
 });
 
+export const checkingComputers = array(object({ id, name: text }), {
+  description: "Computers that have found damage. They don't count until they have checked their other files.",
+});
+
 const BackupDiskSchema = object({
   state: {
     ...oneOf(['connected', 'same-disk', 'unplugged', 'overdue']),
@@ -43,6 +47,6 @@ export const ProtectionSchema = object(
     isOnlyComputer: { ...flag, description: 'Whether no other computer is online, or has songs and was seen recently' },
     backupDisk,
   },
-  { backupDisks },
+  { backupDisks, checking: checkingComputers },
 );
 export type ProtectionJson = Infer<typeof ProtectionSchema>;

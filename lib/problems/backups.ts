@@ -70,5 +70,9 @@ export function* backupProblems({ peer, copies, copyOnly, copiesDiskMissing }: S
 
   // A song that has lost its original needs restoring, rather than another disk.
   const withoutCopy = unsafe - (copyOnly?.songs ?? 0);
-  if (withoutCopy > 0 && !shortfall) yield* whyNoCopy(withoutCopy, copies, protection);
+  if (withoutCopy <= 0) return;
+
+  const { checking = [] } = protection;
+  for (const computer of checking) yield { kind: 'checking-files', songs: withoutCopy, computer };
+  if (!shortfall && checking.length === 0) yield* whyNoCopy(withoutCopy, copies, protection);
 }

@@ -51,6 +51,7 @@ export const KINDS = {
   'no-space': ['warning', 'make-space'],
   'no-backup': ['warning', 'add-disk'],
   'copies-on-same-disk': ['warning', 'add-disk'],
+  'checking-files': ['warning', 'advice'],
   'copies-off': ['warning', 'turn-on-copies'],
   'backup-waiting': ['warning', 'advice'],
   'no-copy': ['warning', 'add-disk'],
@@ -101,6 +102,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'no-space': { shortfall: ShortfallJson };
   'no-backup': Songs;
   'copies-on-same-disk': Songs;
+  'checking-files': Songs;
   'copies-off': Songs;
   'backup-waiting': Songs;
   'no-copy': Songs & { distant?: Named };

@@ -11,10 +11,11 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies, Doubts } from './copies.ts';
-import type { RollCall } from './holders/roll-call.ts';
+import { reliableHolders } from './holders/reliable.ts';
+import type { Roll, RollCall } from './holders/roll-call.ts';
 import type { OtherStores } from './protection/other-stores.ts';
-import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates, withOffline } from './protection/report.ts';
-import { isProtected, withoutMountsOf, withoutRefusedCopies } from './protection/rule.ts';
+import { checkingComputers, offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates, withOffline } from './protection/report.ts';
+import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './holders/unreadable-json.ts';
 
@@ -75,11 +76,11 @@ export class CopiesApi {
   }
 
   /** Of the songs that would be unavailable without a computer, those that no offline computer has either. */
-  async #lossOf(peer: PeerId, doubts: Doubts): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
+  async #lossOf(peer: PeerId, doubts: Doubts & Roll): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
     const { copies, catalog, places, otherStores } = this.#options;
     const report = withOffline(doubts.silent, this.#options, this.#options.clock.wall());
     const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, doubts);
-    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, withoutRefusedCopies(holders, places.recent), places.recent)), report).filter((other) => other !== peer);
+    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(reliableHolders(withoutMountsOf(peer, holders, places.recent), places.recent)), report).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
     const alone = { ...places.recent, includes: (other: PeerId) => other === peer };
@@ -159,7 +160,8 @@ export class CopiesApi {
     const { only: { total, bytes, songs }, isOnlyHere, foldersMissing, keepersOf, ...rest } = await copies.leaving();
     const facts = { ...rest, backedUp: total > 0 ? Math.min(total, await this.#backedUp(isOnlyHere)) : 0 };
     const progress = facts.leaving ? await this.#options.departureCheck.update(keepersOf) : undefined;
-    const leaving = { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
+    const checking = checkingComputers(this.#options).filter(({ id }) => id !== this.#options.self);
+    const leaving = { ...facts, foldersMissing: this.#named(foldersMissing), checking, total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
     if (!progress) return leaving;
     const { unsettled, ...verification } = progress;
     // Unverified songs count as unconfirmed, so that scripts that don't know `verification` wait for them too.

@@ -5,6 +5,7 @@ import { sizeOf } from '../../lib/music/song.ts';
 import type { FencingToken } from '../../lib/protocol/roles.ts';
 import { machinesOf } from '../../storage/library/song-view.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import type { FileIds, TakenOver } from '../verification/verify-request.ts';
 import type { CopiesOptions } from './options.ts';
 import type { Copying } from './copying.ts';
 import type { Director } from './director.ts';
@@ -150,6 +151,24 @@ export class CopyRequests {
       else members.ask(from, MORE_COPIES_METHOD, []).catch(() => undefined);
     });
     return { unknown, refused };
+  }
+
+  /** Copies a leaving computer's file into the cache if there is space, even if a backup disk here has it. */
+  async takeOver({ payload, file }: FileIds): Promise<TakenOver> {
+    const { cache, catalog, copying } = this.#options;
+    const [song] = await readEncodings(catalog, catalog.audiosOf(payload));
+    if (cache.filesOf(payload).includes(file)) return 'cached';
+
+    const description = song?.files.find((each) => each.description.file === file)?.description;
+    if (!song || !description) return 'refused';
+    const bytes = sizeOf(description);
+    if (!cache.has(payload) && !cache.fits(bytes, 'trash', payload)) return 'refused';
+
+    // The leaving computer keeps asking, so a file that has to wait is queued later.
+    if (copying.busy || copying.isFull('leaving')) return 'copying';
+    if (!copying.takes(payload, 'leaving')) return 'refused';
+    copying.want({ payload, song: song.id, file, why: 'leaving', bytes });
+    return 'copying';
   }
 
   /** @throws PeerError ROLE_UNAVAILABLE for an outdated token, or a computer that doesn't hold the role */

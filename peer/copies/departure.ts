@@ -9,6 +9,7 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Keeper } from '../verification/departure-check.ts';
+import { reliableHolders } from './holders/reliable.ts';
 import type { RollCall } from './holders/roll-call.ts';
 import { keptWithout, type View, withoutMountsOf } from './protection/rule.ts';
 import type { Machines } from './machines.ts';
@@ -58,7 +59,7 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
   const { self, catalog, machines, survey, members, rollCall, replica, answerMs } = options;
   const others = [...members.online()].filter(machines.stays);
   const rooms = new Map<PeerId, Room>();
-  const [{ silent, unsure }] = await Promise.all([
+  const [roll] = await Promise.all([
     rollCall.ask(others),
     ...others.map(async (peer) => {
       const room = await roomOf(peer, { ask: members.ask, answerMs });
@@ -66,13 +67,14 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
     }),
   ]);
   await catalog.settled();
-  const confirms = (peer: PeerId, { owners }: Holders): boolean => {
-    if (silent.has(peer) || (unsure.has(peer) && !owners.includes(peer))) return false;
+  const present = { ...options.places.present, ...roll };
+  const confirms = (peer: PeerId, holders: Holders): boolean => {
+    if (!playersOf(reliableHolders(holders, present)).includes(peer)) return false;
     const log = rooms.get(peer)?.log;
     const here = replica.hashes.get(peer);
     return log !== undefined && here !== undefined && Buffer.compare(log, here) === 0;
   };
-  const lasting = (holders: Holders): Holders => withoutMountsOf(self, holders, options.places.present);
+  const lasting = (holders: Holders): Holders => withoutMountsOf(self, holders, present);
   const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
     keptWithout(self, { ...lasting(holders), stays: machines.stays, confirms: (peer) => confirms(peer, lasting(holders)) });
   const keepersOf = (all: Holders): Keeper[] => {

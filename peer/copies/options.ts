@@ -63,8 +63,6 @@ export interface CopiesOptions {
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: DepartureOptions['replica'] & Pick<Replica, 'listen' | 'writeForUser'>;
   readonly catalog: Catalog;
-  /** The computers that have begun a large scan, and not finished it. */
-  readonly unfinishedScans?: { having(): Promise<readonly PeerId[]> };
   readonly people: Pick<People, 'settled'>;
   readonly members: Members;
   readonly rollCall: Pick<RollCall, 'ask'>;

@@ -89,7 +89,8 @@ function networkStatus(session: Session, { key, appPassword, exposure, nameOf }:
 }
 
 function memberStatuses({ members, roles, catalog }: Session): StatusJson['members'] {
-  return members.all().map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
+  const shown = members.all().filter(({ peer }) => members.isOnline(peer) || !catalog.isForgotten(peer));
+  return shown.map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
     id: peer,
     name,
     version: programVersion ?? null,

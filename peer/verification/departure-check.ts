@@ -18,6 +18,13 @@ export interface DepartureCheckOptions {
   /** Never rejects. */
   readonly verify: (file: RemoteFile, signal: AbortSignal) => Promise<Answer>;
   readonly nameOf: (peer: PeerId) => string;
+  /** The computers that can take copies. */
+  readonly staying: () => readonly PeerId[];
+}
+
+interface Check extends RemoteFile {
+  /** The computer is only asked to take the file, so it isn't waited for if it can't. */
+  readonly isOffer?: boolean;
 }
 
 export interface DepartureProgress extends LeavingVerificationJson {
@@ -26,13 +33,14 @@ export interface DepartureProgress extends LeavingVerificationJson {
 }
 
 /** A computer with a damaged original gets a copy of the same file, which is verified separately. */
-const keyOf = ({ peer, description, isOriginal }: RemoteFile): string => `${peer} ${description.file} ${isOriginal}`;
+const keyOf = ({ peer, description, isOriginal, isOffer = false }: Check): string =>
+  `${peer} ${description.file} ${isOriginal} ${isOffer}`;
 
 export class DepartureCheck {
   readonly #options: DepartureCheckOptions;
   #answers = new Map<string, Answer>();
   /** For each song that is waiting, the files of which one has to be intact. The next song is the last. */
-  #queue: (readonly RemoteFile[])[] = [];
+  #queue: (readonly Check[])[] = [];
   #abort = new AbortController();
   #isWorking = false;
   #hasReportedEnd = false;
@@ -63,20 +71,22 @@ export class DepartureCheck {
     const { signal } = this.#abort;
     const isHere = (holders: Holders): boolean => isStoredOn(holders, self);
 
-    const queue: RemoteFile[][] = [];
+    const queue: Check[][] = [];
     const damagedSongs: LeavingVerificationJson['damagedSongs'][number][] = [];
     let seen = 0;
     let verified = 0;
+    let onlyOnDisk = 0;
     let unchecked = 0;
     let damaged = 0;
     for await (const songs of catalog.encodings(isHere)) {
       for (const song of songs) {
         seen += 1;
-        const files = keepersOf(song).flatMap((keeper) => filesOn(keeper, song));
+        const files = this.#withOffers(keepersOf(song).flatMap((keeper) => filesOn(keeper, song)));
         const answers = files.map((file) => this.#answers.get(keyOf(file)));
         if (files[0] === undefined) continue;
         if (answers.includes('intact')) verified += 1;
         else if (answers.includes(undefined)) queue.push(files);
+        else if (answers.includes('on-disk')) onlyOnDisk += 1;
         else if (answers.includes('unchecked')) unchecked += 1;
         else if (++damaged <= VANISHING_SONGS_MAX)
           damagedSongs.push({ id: song.id, ...song.names, computer: nameOf(files[0].peer) });
@@ -88,6 +98,7 @@ export class DepartureCheck {
       (sum, [holders, count]) => sum + (isHere(holders) ? count : 0),
       0,
     );
+    verified += onlyOnDisk;
     const unsettled = Math.max(seen, held) - verified - unchecked;
     const waiting = queue.length;
 
@@ -97,7 +108,16 @@ export class DepartureCheck {
       void this.#work();
     }
 
-    return { verified, waiting, unchecked, damaged, damagedSongs, unsettled };
+    return { verified, onlyOnDisk, waiting, unchecked, damaged, damagedSongs, unsettled };
+  }
+
+  /** A file that its keeper only has space for on a backup disk is offered to the other computers. */
+  #withOffers(files: readonly RemoteFile[]): Check[] {
+    const onDisk = files.find((file) => this.#answers.get(keyOf(file)) === 'on-disk');
+    if (!onDisk) return [...files];
+
+    const others = this.#options.staying().filter((peer) => peer !== onDisk.peer);
+    return [...files, ...others.map((peer) => ({ ...onDisk, peer, isOffer: true }))];
   }
 
   async #work(): Promise<void> {
@@ -108,7 +128,8 @@ export class DepartureCheck {
       const { signal } = this.#abort;
       for (const file of files) {
         const answer = answers.get(keyOf(file)) ?? (await this.#options.verify(file, signal));
-        if (answer !== 'unavailable') answers.set(keyOf(file), answer);
+        if (answer === 'copying') break;
+        if (answer !== 'unavailable' || file.isOffer) answers.set(keyOf(file), answer);
         if (answer === 'intact' || signal.aborted) break;
       }
     }

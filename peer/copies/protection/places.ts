@@ -35,7 +35,7 @@ export interface PlacesOptions {
   readonly sharersUnknownTo: (peer: PeerId) => readonly PeerId[];
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
-  readonly catalog: Pick<Catalog, 'counts' | 'leaves' | 'onChange'>;
+  readonly catalog: Pick<Catalog, 'counts' | 'current' | 'leaves' | 'onChange'>;
   readonly members: Pick<Members, 'isOnline'>;
   readonly known: Pick<Known, 'isOutdated' | 'offlineSince'>;
   readonly shutdown: Shutdown;
@@ -81,12 +81,13 @@ export class Places extends EventEmitter<{ change: [] }> {
     };
 
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
-    this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
-    this.recent = {
+    const shared: Omit<View, 'includes'> = {
       layoutOf,
-      includes: (peer) => wasSeen(peer) && !catalog.leaves(peer),
+      isSuspect: (peer) => catalog.current?.holders.unreadable.isSuspect(peer) ?? true,
       isRefused: (peer) => known.isOutdated(peer),
     };
+    this.present = { ...shared, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
+    this.recent = { ...shared, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
 
     replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
     const stopListening = catalog.onChange(() => {

@@ -1,14 +1,16 @@
 // Counts the library's protected songs by the rule in rule.ts, for `status`, `safe`, the metrics and the web app.
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import type { PeerId } from '../../../lib/ids.ts';
+import type { Named } from '../../../lib/problems/kinds.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import { playersOf } from '../../../storage/library/earlier-files.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
+import { reliableHolders } from '../holders/reliable.ts';
 import type { OtherStores } from './other-stores.ts';
 import type { Places } from './places.ts';
-import { isProtected, withoutRefusedCopies } from './rule.ts';
+import { isProtected } from './rule.ts';
 
 export interface ReportOptions {
   readonly self: PeerId;
@@ -32,12 +34,20 @@ export function withOffline(gone: ReadonlySet<PeerId>, options: ReportOptions, n
   };
 }
 
-/** The holders that are switched off, and still count in reports. */
-export const offlineAmong = (holders: readonly PeerId[], { places, members }: ReportOptions): PeerId[] =>
-  holders.filter((peer) => places.recent.includes(peer) && !members.isOnline(peer));
+/** Of the holders that count in reports, those that are switched off. */
+export const offlineAmong = (holders: readonly PeerId[], { members }: ReportOptions): PeerId[] =>
+  holders.filter((peer) => !members.isOnline(peer));
 
 export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOptions): ProtectionJson['offline'] =>
   [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
+
+/** The holders that would count, if they weren't checking their files after damage. */
+export function checkingComputers({ catalog, members, places: { recent } }: ReportOptions): Named[] {
+  const peers = new Set([...(catalog.holderCounts ?? [])].flatMap(([holders]) => playersOf(holders)));
+  return [...peers]
+    .filter((peer) => recent.includes(peer) && recent.isSuspect?.(peer))
+    .map((id) => ({ id, name: members.nameOf(id) }));
+}
 
 export function isOnlyComputer({ self, catalog, members, places }: Omit<ReportOptions, 'otherStores'>): boolean {
   const peers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => [...machinesOf(holders)]);
@@ -68,24 +78,23 @@ export function protectionReport(options: ReportOptions): { protected: number; p
   const offline = new Set<PeerId>();
   let protectedOnline = 0;
   for (const [holders, songs] of catalog.holderCounts ?? []) {
-    const peers = [...machinesOf(withoutRefusedCopies(holders, recent))];
-    const counted = peers.filter(recent.includes);
+    const reliable = reliableHolders(holders, recent);
+    const counted = [...machinesOf(reliable)];
     const isSafeOnline = isProtected(holders, online);
 
     totals.total += songs;
     if (playersOf(holders).some(members.isOnline)) totals.playable += songs;
-    if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
+    if (isSafeOnline && machinesOf(reliableHolders(holders, online)).size > 1) protectedOnline += songs;
 
     if (isProtected(holders, recent)) {
       totals.songs += songs;
-      if (!isSafeOnline) for (const peer of offlineAmong(peers, options)) offline.add(peer);
+      if (!isSafeOnline) for (const peer of offlineAmong(counted, options)) offline.add(peer);
       continue;
     }
 
     const backedUp = Math.min(songs, otherStores.protectedAmong(holders));
     totals.songs += backedUp;
-    if (counted.length > 1)
-      totals[holders.copiers.some(recent.includes) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
+    if (counted.length > 1) totals[reliable.copiers.length > 0 ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
   }
 
   return {
@@ -93,6 +102,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
     protection: {
       ...totals,
       offline: withDates(offline, options),
+      checking: checkingComputers(options),
       isOnlyComputer: isOnlyComputer(options),
       ...otherStores.json(),
     },

@@ -8,6 +8,7 @@
 import type { PeerId } from '../../../lib/ids.ts';
 import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import { type Reliance, reliableHolders } from '../holders/reliable.ts';
 
 /** Where a computer stores things. */
 export interface Layout {
@@ -22,12 +23,9 @@ export interface Layout {
 }
 
 /** The computers that count for a decision, and their disks. */
-export interface View {
+export interface View extends Reliance {
   /** Undefined for releases before 0.5, which are taken to have one disk of their own. */
   readonly layoutOf: (peer: PeerId) => Layout | undefined;
-  readonly includes: (peer: PeerId) => boolean;
-  /** A computer that is refused as too old only looks switched off. It may be running, and evict its copies unheard. */
-  readonly isRefused?: (peer: PeerId) => boolean;
 }
 
 /** A disk, as one computer reaches it. */
@@ -56,27 +54,20 @@ function originalsOn(peer: PeerId, { layoutOf }: View): Place[] {
   return (music.length > 0 ? music : [UNKNOWN_DISK]).map((disk) => ({ peer, disk, isOriginal: true }));
 }
 
-/** Leaves out the copies of refused computers. Their originals still count. */
-export const withoutRefusedCopies = (holders: Holders, { isRefused }: View): Holders =>
-  isRefused && holders.copiers.some(isRefused)
-    ? { ...holders, copiers: holders.copiers.filter((peer) => !isRefused(peer)) }
-    : holders;
-
 /** @param others further places that are known to have a spare of the song */
 export function isProtected(holders: Holders, view: View, others: readonly Place[] = []): boolean {
-  const { owners, copiers } = withoutRefusedCopies(holders, view);
-  const spares = copiers
-    .filter(view.includes)
-    .map((peer) => ({ peer, disk: view.layoutOf(peer)?.spares ?? UNKNOWN_DISK }));
+  const { owners, copiers } = reliableHolders(holders, view);
+  const spares = copiers.map((peer) => ({ peer, disk: view.layoutOf(peer)?.spares ?? UNKNOWN_DISK }));
   spares.push(...others);
   return spares.some((spare) => {
     const compare = (place: Place): ReturnType<typeof areIndependent> => areIndependent(spare, place, view);
     // If a spare is on the disk of one original, another computer's original may be that same file, over the network.
     const needsProof =
-      spare.disk.isShare || owners.some((peer) => originalsOn(peer, view).some((place) => compare(place) === 'no'));
+      spare.disk.isShare ||
+      holders.owners.some((peer) => originalsOn(peer, view).some((place) => compare(place) === 'no'));
     const isApart = (place: Place): boolean => (needsProof ? compare(place) === 'yes' : compare(place) !== 'no');
     return (
-      owners.some((peer) => view.includes(peer) && originalsOn(peer, view).every(isApart)) ||
+      owners.some((peer) => originalsOn(peer, view).every(isApart)) ||
       spares.some((other) => (other.disk.isShare ? compare(other) === 'yes' : isApart(other)))
     );
   });
@@ -100,7 +91,7 @@ export function sparesFor(holders: Holders, candidates: readonly PeerId[], view:
 export function isSpareNeeded(self: PeerId, { owners, copiers }: Holders, present: View): boolean {
   if (!copiers.includes(self)) return false;
   if (isProtected({ owners, copiers: copiers.filter((peer) => peer < self) }, present)) return false;
-  return owners.length > 1 || isProtected({ owners, copiers }, { ...present, includes: () => true });
+  return owners.length > 1 || isProtected({ owners, copiers }, { layoutOf: present.layoutOf, includes: () => true });
 }
 
 /** Leaves out the originals that may only be mounts of the original on `server`, and so would go with it. */
@@ -115,12 +106,14 @@ export function withoutMountsOf(server: PeerId, holders: Holders, { layoutOf }: 
 }
 
 /** Whether the only originals that count may be mounts of one that doesn't, such as that of a leaving computer. */
-export const hasOnlyMounts = (holders: Holders, view: View): boolean =>
-  holders.owners.length > 1 &&
-  holders.owners.some(view.includes) &&
-  holders.owners.some(
-    (peer) => !view.includes(peer) && !withoutMountsOf(peer, holders, view).owners.some(view.includes),
+export function hasOnlyMounts(holders: Holders, view: View): boolean {
+  const { owners } = reliableHolders(holders, view);
+  const counts = (peer: PeerId): boolean => owners.includes(peer);
+  return (
+    owners.length > 0 &&
+    holders.owners.some((peer) => !counts(peer) && !withoutMountsOf(peer, holders, view).owners.some(counts))
   );
+}
 
 /** Whether a song survives when `self` leaves, which takes only one holder. The first of those that stay never evicts
  *  it, once it has confirmed that it knows about the departure. */

@@ -14,7 +14,6 @@ import { Places } from '../../copies/protection/places.ts';
 import { isOnlyComputer } from '../../copies/protection/report.ts';
 import { Trash } from '../../copies/trash/trash.ts';
 import { UnreadableFiles } from '../../copies/holders/unreadable-files.ts';
-import type { FeatureRegister } from '../../replication/feature-register.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
 import { withAudience } from '../../transport/requests/declared.ts';
 import { CachedCopies } from '../../verification/cached-copies.ts';
@@ -50,7 +49,6 @@ type Context = SessionContext &
   RoleParts & {
     readonly ownRegisters: OwnRegisters;
     readonly sharing: Sharing;
-    readonly unfinishedScans: FeatureRegister;
   };
 
 /** The parts depend on each other in a cycle, so each reaches those that are opened after it through callbacks. */
@@ -93,10 +91,10 @@ export function openCopies(context: Context): CopyParts {
   backupDisks.on('progress', () => outdatedCopies.resume());
 
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
-  neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies }));
+  neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies, copies }));
 
   const unreadable = openUnreadableFiles(context);
-  const departureCheck = openDepartureCheck(context);
+  const departureCheck = openDepartureCheck(context, copies);
 
   const copiesApi = new CopiesApi({
     ...context,
@@ -242,11 +240,12 @@ function openUnreadableFiles(context: Context): UnreadableFiles {
   });
 }
 
-function openDepartureCheck(context: Context): DepartureCheck {
+function openDepartureCheck(context: Context, copies: Copies): DepartureCheck {
   const { members, neighbours, shutdown } = context;
   const departureCheck = new DepartureCheck({
     ...context,
-    verify: (file, signal) => verifyRemoteFile(file, neighbours.paths, signal),
+    verify: (file, signal) => verifyRemoteFile({ ...file, isHandOver: true }, neighbours.paths, signal),
+    staying: () => copies.staying,
     nameOf: members.nameOf,
   });
   shutdown.addFirst(() => departureCheck.cancel());

@@ -113,7 +113,7 @@ function openParts(context: SessionContext): Session {
   const suggestions = new Suggestions({ ...base, files: machine.files, isPlaying, onProgress: () => emit('scan') });
   const sharing = openSharing({ ...base, ...lookupParts });
   const unfinishedScans = new FeatureRegister('scan-unfinished', base);
-  const copyParts = openCopies({ ...base, sharing, unfinishedScans });
+  const copyParts = openCopies({ ...base, sharing });
   const streaming = new Streaming({ ...base, sharing, copies: copyParts.copies });
 
   const loudness = openLoudnessMeter(base, { sharing, streaming, suggestions });

@@ -191,6 +191,7 @@ export class OwnMusic implements MachineMusic {
       },
       onLook: (looked) => {
         void this.foldersInBackups.prune();
+        if (this.#disks.setLinkedFiles(this.#scanner.filesOnOtherDisks)) void latest()?.places.refresh();
         this.#emitLook(looked);
       },
       onOtherFiles: () => onChange('scan'),

@@ -244,7 +244,7 @@ export class FolderLook {
     const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
     const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
-    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
+    this.#folders.add(place, { files: listing.files, isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     if (await this.#deniesEntry(path, listing)) this.#warnOf({ path, reason: PERMISSION_DENIED });
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });

@@ -63,6 +63,10 @@ export class FolderTree {
     return this.#folders.unscanned;
   }
 
+  get filesOnOtherDisks(): readonly string[] {
+    return this.#folders.filesOnOtherDisks();
+  }
+
   /** The path under which the last look found a folder, which may go through a link. */
   foundAs(folder: string): Promise<string | undefined> {
     return this.#stat(folder).then(

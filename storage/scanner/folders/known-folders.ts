@@ -1,13 +1,14 @@
 // The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
 import { dirname } from 'node:path';
 import { type ArtistFile, type GuestFiles, guestFilesOf } from './artist-files.ts';
-import { identityOf, type Place, type StatOf } from './folder.ts';
+import { deviceOf, identityOf, type Place, type SeenFile, type StatOf } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
 import type { IgnoreRules } from './ignore-rules.ts';
 import type { LeftOut } from './left-out.ts';
 
 /** The results of listing one folder. */
 interface Findings {
+  readonly files?: readonly SeenFile[];
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
   readonly unscanned: readonly string[];
@@ -34,6 +35,8 @@ export class KnownFolders {
   readonly #rules = new Map<string, IgnoreRules>();
   readonly #artistFiles = new Map<string, readonly ArtistFile[]>();
   readonly #guestFiles = new Map<string, readonly ArtistFile[]>();
+  /** For each folder, one file of each device that a link or a mount leads to. */
+  readonly #filesOnOtherDisks = new Map<string, ReadonlyMap<number, string>>();
   readonly #stat: StatOf;
 
   constructor(stat: StatOf) {
@@ -44,7 +47,7 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(place: Place, { isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles }: Findings): void {
+  add(place: Place, { files = [], isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles }: Findings): void {
     this.#disown(place.path);
     this.#places.set(place.path, place);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
@@ -52,6 +55,11 @@ export class KnownFolders {
     if (rules.length > 0) this.#rules.set(place.path, rules);
     if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     if (guestFiles?.length) this.#guestFiles.set(place.path, guestFiles);
+
+    const elsewhere = files.filter(({ disk, device }) => disk !== '' || String(device) !== deviceOf(place.identity));
+    if (elsewhere.length > 0)
+      this.#filesOnOtherDisks.set(place.path, new Map(elsewhere.map(({ device, path }) => [device, path])));
+
     // Another path to an excluded folder may be shared.
     if (isExcluded) this.#excluded.add(place.path);
     else this.#owners.set(place.identity, place.path);
@@ -78,6 +86,11 @@ export class KnownFolders {
     return [...this.#leftOut.values()].flat();
   }
 
+  /** One file of each disk that is linked or mounted inside the music folders. */
+  filesOnOtherDisks(): string[] {
+    return [...new Map([...this.#filesOnOtherDisks.values()].flatMap((files) => [...files])).values()];
+  }
+
   delete(path: string): void {
     this.#disown(path);
     this.#places.delete(path);
@@ -91,6 +104,8 @@ export class KnownFolders {
     this.#rules.delete(path);
     this.#guestFiles.delete(path);
     this.#artistFiles.delete(path);
+    this.#filesOnOtherDisks.delete(path);
+
     const identity = this.#places.get(path)?.identity;
     if (identity !== undefined && this.#owners.get(identity) === path) this.#owners.delete(identity);
   }

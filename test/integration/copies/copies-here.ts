@@ -16,7 +16,6 @@ import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
 import { GRACE_MS } from '../../../peer/copies/machines.ts';
-import { NO_DOUBTS } from '../../../peer/copies/holders/roll-call.ts';
 import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, MORE_COPIES_METHOD, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import { UNKNOWN_MS } from '../../../peer/copies/eviction/verdict.ts';
 import { QUIET_MS, REST_MS_MIN } from '../../../peer/copies/rounds.ts';
@@ -132,7 +131,7 @@ async function machine(
   const present = { layoutOf: () => undefined, includes: (peer: PeerId) => (peer === self || here.has(peer)) && !catalog.leaves(peer) };
   const copies = new Copies({
     places: { present, recent: present },
-    rollCall: { ask: async () => NO_DOUBTS },
+    rollCall: { ask: async () => ({ silent: new Set(), unsure: new Set() }) },
     otherStores: { roomBytes: () => 0 },
     tasks: testTasks({ clock, background, shutdown }),
     self,
@@ -700,12 +699,12 @@ t.test('what a machine alone has is listed by title, and only what really is now
   const [, mine, both] = [await it.has(ANN), await it.has(it.self), await it.has(ANN)];
   await it.says(BEN, holdingKey(both.description.song, both.description.file), encodeHolding(both.description));
   await it.catalog.settled();
-  const vanishing = await it.copies.vanishingWith(it.self, NO_DOUBTS);
+  const vanishing = await it.copies.vanishingWith(it.self, {});
   t.same([vanishing.total, vanishing.bytes, vanishing.songs.map(({ id }) => id)], [1, sizeOf(mine.description), [mine.description.song]]);
-  t.equal((await it.copies.vanishingWith(ANN, NO_DOUBTS)).total, 1);
-  t.equal((await it.copies.vanishingWith(BEN, NO_DOUBTS)).total, 0);
+  t.equal((await it.copies.vanishingWith(ANN, {})).total, 1);
+  t.equal((await it.copies.vanishingWith(BEN, {})).total, 0);
   it.here.delete(BEN);
-  t.equal((await it.copies.vanishingWith(ANN, NO_DOUBTS)).total, 2, 'who is not here has nothing to play');
+  t.equal((await it.copies.vanishingWith(ANN, {})).total, 2, 'who is not here has nothing to play');
   it.events.emit('offline', BEN);
   t.has(await it.copies.countedNow(), { songs: new Map([[1, 3]]), toDo: 3, missing: 0 });
   it.here.delete(ANN);
@@ -853,7 +852,7 @@ t.test('what a machine owns in a folder that is missing is not relied on, by who
   await it.copies.setLeaving(true);
   const facts = async (): Promise<unknown> => {
     const missing = await it.copies.foldersMissing();
-    const [{ unconfirmed, foldersMissing }, { total }] = [await it.copies.leaving(), await it.copies.vanishingWith(it.self, { ...NO_DOUBTS, missing: new Set(missing) })];
+    const [{ unconfirmed, foldersMissing }, { total }] = [await it.copies.leaving(), await it.copies.vanishingWith(it.self, { missing: new Set(missing) })];
     return [missing, total, unconfirmed, foldersMissing];
   };
   it.rooms.set(ANN, () => ({ log: it.replica.hashes.get(ANN) as Uint8Array, missing: false }));
@@ -868,7 +867,7 @@ t.test('what a machine owns in a folder that is missing is not relied on, by who
 t.test('whether another machine still reads its folders it says itself', { buffered: true }, async (t) => {
   const it = await machine(t);
   it.rooms.set(ANN, () => ({ scanning: true }));
-  t.same(await Promise.all([it.self, ANN, BEN, 'c'.repeat(32) as PeerId].map((peer) => it.copies.isScanning(peer))), [false, true, undefined, false]);
+  t.same(await Promise.all([it.self, ANN, BEN, 'c'.repeat(32) as PeerId].map((peer) => it.copies.isScanning(peer))), [false, true, undefined, undefined]);
   it.scanning = true;
   t.equal(await it.copies.isScanning(it.self), true);
   t.equal(decodeRoom(await it.ask(ROOM_METHOD, [])).scanning, true);

@@ -76,14 +76,14 @@ t.test('a computer that is switched off during its scan still counts as unfinish
 
   await attic.peer.stop();
   await eventually(async () => (await scansOn(hall.api))[0]?.online, false);
-  t.equal(await isScanning(), true);
+  t.equal(await isScanning(), null);
   t.match((await hall.run('search', 'espresso')).stdout, /attic went offline before it had finished scanning/);
 
   const again = await computer(t, 'attic', attic);
   await settled(again, hall);
   await again.peer.stop();
   await eventually(async () => (await hall.api.get('status')).offline.length, 1);
-  t.strictSame([await scansOn(hall.api), await isScanning()], [[], false]);
+  t.strictSame([await scansOn(hall.api), await isScanning()], [[], null]);
 });
 
 t.test('a rescan that finds a few files leaves the library complete', async (t) => {

@@ -70,6 +70,30 @@ t.test('a full cache keeps the copies of a failing disk until it has been checke
   t.has(await hashesIn(attic.music), originals);
 });
 
+t.test('neither safe nor retire relies on a computer with new damage until it has been checked', async (t) => {
+  const { attic, background } = await atticWithSongs(t);
+  const hall = await computer(t, 'hall');
+  await protectedSongs(hall, 3);
+  damage(pathOf(attic, 'Rain'));
+  await verify(attic, 'Rain');
+  await settled(attic, hall);
+
+  t.match((await hall.run('safe')).stdout, /0 of 3 songs safe[^]*attic found a damaged file/);
+  t.match(await hall.run('safe', 'hall'), { code: 1, stdout: /3 songs would be lost[^]*attic found a damaged file/ });
+  await hall.api.post('leave', { leaving: true });
+  await settled(attic, hall);
+  await hall.api.get('leave');
+  await settled(attic, hall);
+  const waiting = { unconfirmed: 2, checking: [{ name: 'attic' }], verification: { verified: 0, waiting: 0 } };
+  t.match(await hall.api.get('leave'), waiting);
+  await hall.api.post('leave', { leaving: false });
+
+  background.release('verification');
+  await settled(attic, hall);
+  t.match((await hall.run('safe')).stdout, /2 of 3 songs safe/);
+  t.match((await hall.run('safe', 'hall')).stdout, /1 song would be lost/);
+});
+
 t.test('known damage starts no second check, unless an older release found it', async (t) => {
   const { attic: first, start } = await atticWithSongs(t);
   damage(pathOf(first, 'Rain'));

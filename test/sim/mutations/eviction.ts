@@ -3,13 +3,14 @@ import type { Mutation } from '../mutation.ts';
 
 const VERDICT = 'peer/copies/eviction/verdict.js';
 const STANDING = 'peer/copies/eviction/standing.js';
+const RELIABLE = 'peer/copies/holders/reliable.js';
 const GATE = 'peer/copies/eviction/eviction.js';
 
 export const EVICTION: readonly Mutation[] = [
   {
     name: 'copies-rely-on-a-failing-disk',
     why: 'A cache evicts the only good copy before the damaged computer has checked its original.',
-    patches: [{ file: STANDING, find: ' || isSuspect(peer)', replace: '' }],
+    patches: [{ file: RELIABLE, find: ' && !isSuspect?.(peer)', replace: '' }],
     trace: { file: 'copies/eviction', claim: 'a copy relies only on the holders' },
   },
   {
@@ -21,7 +22,7 @@ export const EVICTION: readonly Mutation[] = [
   {
     name: 'absent-holder-trusted',
     why: 'A copy goes although the only other holder is switched off.',
-    patches: [{ file: STANDING, find: ' || !present.includes(peer)', replace: '' }],
+    patches: [{ file: RELIABLE, find: 'includes(peer) && ', replace: '' }],
     trace: { file: 'copies/eviction', claim: 'a copy relies only on the holders' },
   },
   {

@@ -45,7 +45,7 @@ t.test('what was not read yet is not counted, and that is said', async (t) => {
   t.match(safeText({ ...safe, scanning: true }), /\nThe music folders on this computer are still being scanned/);
   const asked = [
     [true, /^Right now, no songs would be lost without nas\.\nThe music folders on nas are still being scanned/],
-    [null, /^Right now, .*\nnas doesn't report whether/],
+    [null, /^Can't tell whether songs would be lost without nas\.\nnas didn't answer/],
   ] as const;
   for (const [scanning, text] of asked) {
     t.match(safeText({ ...safe, vanishing: { ...vanishing, scanning } }, 'nas'), text);

@@ -88,6 +88,10 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'no-space': [unsafe({ shortfall: { songs: 3, bytes: 5e6, computers: [] } }), /!3 songs can't be copied/],
   'no-backup': [{ protection: { songs: 0, isOnlyComputer: true } }, /!7 songs have no backup/],
   'copies-on-same-disk': [{ protection: { songs: 4, sameDisk: 3 } }, /same disk.*\n +!To add/],
+  'checking-files': [
+    { protection: { songs: 0, checking: [{ id: 'a', name: 'attic' }] } },
+    /attic found a damaged file/,
+  ],
   'copies-off': [unsafe({ wanted: 1 }), /!Automatic copies are turned off/],
   'backup-waiting': [disk({ state: 'waiting' }), /!To back up 3 songs/],
   'no-copy': [unsafe(), /!3 songs have no copy/],

@@ -12,11 +12,12 @@ const peers = (letters: string) => letters.split('') as PeerId[];
 
 function held({ owners = '', copiers = 'b', absent = '', distant = '', unlinked = '', unreadable = '', suspect = '' }) {
   const holders = { owners: peers(owners), copiers: peers(copiers) };
+  const house = houseOf('b' as PeerId, (peer) => !absent.includes(peer));
   return copyAmong(unreadable ? { ...holders, unreadable: peers(unreadable) } : holders, {
-    ...houseOf('b' as PeerId, (peer) => !absent.includes(peer)),
+    ...house,
+    present: { ...house.present, isSuspect: (peer) => suspect.includes(peer) },
     isDistant: (peer) => distant.includes(peer),
     isLinked: (peer) => !unlinked.includes(peer),
-    isSuspect: (peer) => suspect.includes(peer),
   });
 }
 
@@ -122,7 +123,6 @@ t.test("no sequence of evictions takes a song's last copy, except as the trash a
         present: { layoutOf, includes: (peer: PeerId) => present.includes(peer) },
         isDistant: (peer: PeerId) => distant.includes(peer),
         isLinked: () => true,
-        isSuspect: () => false,
       };
       const isLast = holdersAhead(known, house, { isDeleted: true }) === 0;
       const trashed: Partial<CachedCopy> = deleted ? { song: 'inTrash', deletion: { ...deleted, isLast } } : {};

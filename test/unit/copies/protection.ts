@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
+import { reliableHolders } from '../../../peer/copies/holders/reliable.ts';
 import { decodeLayout, encodeLayout, opaque } from '../../../peer/copies/protection/layout-register.ts';
 import {
   hasOnlyMounts,
@@ -143,4 +144,27 @@ t.test('a spare with earlier tags only lets a computer leave that has no newer o
     confirms: () => true,
   };
   t.strictSame([keptWithout(a, song), keptWithout(b, song)], ['no', 'yes']);
+});
+
+t.test('each doubt about a computer takes away its originals, its copies or both', async (t) => {
+  const isA = (peer: PeerId): boolean => peer === 'a';
+  const onlyA = new Set(['a' as PeerId]);
+  for (const [doubt, owners, copiers] of [
+    [{}, 'ab', 'ab'],
+    [{ includes: (peer: PeerId) => !isA(peer) }, 'b', 'b'],
+    [{ silent: onlyA }, 'b', 'b'],
+    [{ isSuspect: isA }, 'b', 'b'],
+    [{ missing: onlyA }, 'b', 'ab'],
+    [{ unsure: onlyA }, 'ab', 'b'],
+    [{ isRefused: isA }, 'ab', 'b'],
+  ] as const) {
+    const reliable = reliableHolders(holdersOf('ab', 'ab'), { ...viewOf(), ...doubt });
+    t.strictSame(reliable, holdersOf(owners, copiers), Object.keys(doubt).join());
+  }
+});
+
+t.test("a spare stays needed while its song's owner checks its files", async (t) => {
+  const present = { ...viewOf(), isSuspect: (peer: PeerId) => peer === 'a' };
+  t.notOk(isProtected(holdersOf('a', 'b'), present));
+  t.ok(isSpareNeeded('b' as PeerId, holdersOf('a', 'b'), present));
 });

@@ -4,7 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../lib/ids.ts';
 import type { Vector } from '../../../lib/protocol/vector.ts';
 import { type CachedSong, Eviction } from '../../../peer/copies/eviction/eviction.ts';
-import { NO_DOUBTS, type Roll, RollCall } from '../../../peer/copies/holders/roll-call.ts';
+import { type Roll, RollCall } from '../../../peer/copies/holders/roll-call.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
 import { houseOf } from '../../fixtures/parts/copy-facts.ts';
 
@@ -14,6 +14,7 @@ const HALL = 'hall' as PeerId;
 const SONG = 'song' as SongId;
 const PAYLOAD = 'song' as PayloadId;
 
+const NO_DOUBTS: Roll = { silent: new Set(), unsure: new Set() };
 const DESK_IS_SILENT: Roll = { ...NO_DOUBTS, silent: new Set([DESK]) };
 const DESK_IS_UNSURE: Roll = { ...NO_DOUBTS, unsure: new Set([DESK]) };
 

@@ -112,7 +112,7 @@ t.test('put-back sends its songs as bytes', async (t) => {
 });
 
 t.test('verify sends the payload before the file', async (t) => {
-  const { request } = expecting(t, [['verify', [...FILE_BYTES, true], 'damaged']], { assertions: 1 });
+  const { request } = expecting(t, [['verify', [...FILE_BYTES, true, false], 'damaged']], { assertions: 1 });
   const paths = { sync: (_: PeerId, work: (link: unknown) => unknown) => work({ request }) };
   const file = { peer: PEER, description: FILE, isOriginal: false };
   t.equal(await verifyRemoteFile(file as never, paths as never, signal), 'damaged');

@@ -137,6 +137,7 @@ t.test('a computer may only be switched off once its songs, alarms and listeners
   );
   t.match(say({ vanishing: { total: 1 } }), /^no: .* 1 song would/);
   t.match(say({ vanishing: { total: 0, scanning: true } }), /^no: .* still scanning/);
+  t.match(say({ vanishing: { total: 0, scanning: null } }), /^no: .* can’t be checked/);
   t.match(say({ isLast: true }), /^no: .* only computer/);
   t.match(say({ computer: { ...computer, isUnreachable: true } }), /^no: .* can’t be checked/);
   t.match(say({ computer: { ...computer, isOnline: false, only: 2 } }), /^no: laptop is offline, so 2 songs/);

@@ -17,11 +17,13 @@ function textOf(changes: object, status: object = {}): string {
 
 t.test('a computer is safe to erase only when everything was handed over and verified', async (t) => {
   t.match(textOf({}), 'attic is safe to erase');
+  t.match(textOf({ verification: { ...VERIFIED, onlyOnDisk: 2 } }), /^Only a backup disk has 2 songs/);
   for (const [text, reason] of [
     [textOf({ others: 0 }), 'Turn on'],
     [textOf({ total: 2 }), '2 songs left to copy'],
     [textOf({ total: 2, backedUp: 1 }), 'backup disk: it has 1 song'],
     [textOf({ unconfirmed: 1 }), '1 song left to verify'],
+    [textOf({ unconfirmed: 1, checking: [{ name: 'hall' }] }), 'hall found a damaged file'],
     [textOf({ scanning: true }), 'scanning'],
     [textOf({ inSync: 0 }), 'syncing'],
     [textOf({ verification: { ...VERIFIED, unchecked: 1 } }), 'couldn’t be verified'],

@@ -147,6 +147,9 @@ export const attention = {
   update: 'Update spotify-peer on all your computers.',
   leaving: (name: string): string => `${name} is being retired, so it no longer keeps songs safe.`,
   apart: (name: string): string => `${name} belongs to a separate house with the same name.`,
+  checkingFiles: (name: string): string =>
+    `${name} found a damaged file, so it doesn’t keep songs safe until it has checked the rest.`,
+  keepChecking: (name: string): string => `Leave ${name} on, with its disks connected, until the check has finished.`,
   notVerifying: (name: string): string => `${name} doesn’t check its files for damage.`,
   turnOnCheck: 'Turn on monthly check',
   openSettings: 'Open settings',

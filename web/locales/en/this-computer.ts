@@ -45,12 +45,16 @@ export const thisComputer = {
     `Save ${common.songs(songs)} from a previous house with “Restore as files” below.`,
   safeToErase: (name: string): string =>
     `Its songs are verified on your other computers. ${name} is safe to erase once you’ve saved any other files.`,
+  onlyOnDisk: (songs: number, name: string): string =>
+    `Only a backup disk has ${common.songs(songs)}, because your other computers are out of space. Keep that disk connected. ${name} is safe to erase once you’ve saved any other files.`,
   chooseSuccessor: (name: string): string => `Anyone using ${name} can reset passwords. Which computer takes over?`,
 
   forget: (name: string): string => `Forget ${name}`,
   forgetMore: 'If it’s gone for good, remove it from your house.',
   former: 'Former computers',
   nothingLost: 'No songs will leave your library.',
+  notCounted: (name: string): string =>
+    `${name} can’t be reached, so music added to it since it was last online isn’t counted. Check it before you erase it.`,
   copiesStay: 'Songs that have a copy stay, and restoring turns them back into files.',
   restoreFirst: 'Restore first',
   resetsLost: (name: string): string => `Only ${name} can reset some passwords. Log in as an owner to take that over.`,

@@ -136,6 +136,9 @@ export const attention: Texts['attention'] = {
   update: 'Actualiza spotify-peer en todos tus ordenadores.',
   leaving: (name) => `${name} se está retirando, así que ya no mantiene canciones a salvo.`,
   apart: (name) => `${name} pertenece a otra casa con el mismo nombre.`,
+  checkingFiles: (name) =>
+    `${name} ha encontrado un archivo dañado y no protege ninguna canción hasta que revise los demás.`,
+  keepChecking: (name) => `Deja ${name} encendido y con sus discos conectados hasta que termine la revisión.`,
   notVerifying: (name) => `${name} no comprueba si sus archivos están dañados.`,
   turnOnCheck: 'Activar comprobación mensual',
   openSettings: 'Abrir ajustes',

@@ -53,12 +53,16 @@ export const thisComputer: Texts['thisComputer'] = {
   leftBehind: (songs) => `Guarda ${common.songs(songs)} de una casa anterior con «Restaurar como archivos», más abajo.`,
   safeToErase: (name) =>
     `Sus canciones están verificadas en tus otros ordenadores. Guarda sus demás archivos y podrás borrar ${name}.`,
+  onlyOnDisk: (songs, name) =>
+    `Solo un disco de respaldo tiene ${common.songs(songs)}, porque a tus otros ordenadores les falta espacio. Déjalo conectado. Guarda los demás archivos de ${name} y podrás borrarlo.`,
   chooseSuccessor: (name) => `Quien use ${name} puede restablecer contraseñas. ¿Qué ordenador lo sustituye?`,
 
   forget: (name) => `Olvidar ${name}`,
   forgetMore: 'Si no va a volver, quítalo de tu casa.',
   former: 'Ordenadores anteriores',
   nothingLost: 'Ninguna canción saldrá de tu biblioteca.',
+  notCounted: (name) =>
+    `${name} no responde, así que no se cuenta la música añadida desde su última conexión. Revísalo antes de borrarlo.`,
   copiesStay: 'Las canciones con copia se quedan, y al restaurarlas vuelven a ser archivos.',
   restoreFirst: 'Restaurar antes',
   resetsLost: (name) => `Solo ${name} puede restablecer algunas contraseñas. Entra como propietario para sustituirlo.`,

@@ -34,6 +34,7 @@ async function askToForget(peer: string, name: string): Promise<void> {
     act: () => apiHere('POST /api/forget', { body: { peer, successor } }).then(() => redirect('/house')),
     children: (
       <>
+        {vanishing?.scanning === null && <p>{words.notCounted(name)}</p>}
         {resetsPasswords && <p>{successor ? replacement.resets(shownName(own), name) : words.resetsLost(name)}</p>}
         <p>
           {words.copiesStay}{' '}

@@ -38,6 +38,7 @@ export function verdictOf({ computer, isLast, outage, vanishing }: Facts): Verdi
   if (reasons.length > 0) return keepOn(reasons);
 
   if (!outage || !vanishing) return { tone: 'neutral', text: words.checking(name) };
+  if (vanishing.scanning === null) return { tone: 'no', text: words.unreachable(name) };
   if (!outage.responded) return { tone: 'neutral', text: words.songsOnly(name) };
   const { speakers = [] } = outage;
   return { tone: 'yes', text: speakers.length > 0 ? words.yesBut(name, speakers) : words.yes(name) };

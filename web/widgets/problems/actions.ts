@@ -30,6 +30,7 @@ const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Act
     advice(`${words.diskAdvice.failing} (${diskFailure(disk.error ?? DISK_FAILURES.unknown)})`),
   'disk-overdue': reconnect,
   'disk-unplugged': reconnect,
+  'checking-files': ({ computer }) => advice(words.keepChecking(computer.name)),
   'backup-waiting': () => advice(backupDisks.waiting),
   unreachable: ({ computer, member: { name, cause, tunnel } }) =>
     advice(entryFor(unreachable.advice, cause)?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),

@@ -66,6 +66,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'no-space': ({ shortfall }) => [words.shortfall(shortfall.songs, size(shortfall.bytes))],
   'no-backup': ({ computer }) => [words.onlyComputer(computer.name)],
   'copies-on-same-disk': ({ songs }) => [words.sameDisk(songs)],
+  'checking-files': ({ computer }) => [words.checkingFiles(computer.name)],
   'copies-off': ({ songs }) => [words.copiesOff(songs)],
   'backup-waiting': ({ songs }) => [words.noBackup(songs)],
   'no-copy': ({ songs, distant }) => [words.noBackup(songs), distant && words.elsewhere(distant.name)],

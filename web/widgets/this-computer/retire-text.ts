@@ -2,13 +2,22 @@
 import type { LeavingJson } from '../../../lib/api/copies.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { LeaveWait } from '../../../lib/leave-wait.ts';
-import { thisComputer as words } from '../../locales/later-texts.ts';
+import { attention, thisComputer as words } from '../../locales/later-texts.ts';
 
-function progress({ others, total, unconfirmed, foldersMissing: [missing], verification }: LeavingJson): string {
+function progress(leaving: LeavingJson): string {
+  const {
+    others,
+    total,
+    unconfirmed,
+    foldersMissing: [missing],
+    checking: [suspect] = [],
+    verification,
+  } = leaving;
   if (others === 0) return words.nobodyOnline;
   if (missing) return words.folderMissing(missing.name);
   if (total > 0) return words.copying(total);
   if (verification?.damaged) return words.damagedThere(verification.damaged);
+  if (suspect && unconfirmed > 0) return attention.checkingFiles(suspect.name);
   return unconfirmed > 0 ? words.verifying(unconfirmed) : words.syncing;
 }
 
@@ -23,5 +32,8 @@ export function retireText(state: ReturnType<LeaveWait['step']>, leaving: Leavin
     trash?.onlyHere && words.inTrash(trash.onlyHere),
     copyOnly?.leftBehind && words.leftBehind(copyOnly.leftBehind),
   ].filter(Boolean);
-  return remaining.length === 0 ? words.safeToErase(peer.name) : [words.notYet(peer.name), ...remaining].join(' ');
+  if (remaining.length > 0) return [words.notYet(peer.name), ...remaining].join(' ');
+
+  const onDisk = leaving.verification?.onlyOnDisk;
+  return onDisk ? words.onlyOnDisk(onDisk, peer.name) : words.safeToErase(peer.name);
 }

@@ -29,6 +29,7 @@ export type LogEvent =
   | 'mass-deletion'
   | 'left-out'
   | 'held-songs'
+  | 'lost-songs'
   | 'disk-recovered'
   | 'coordinator'
   | 'handover'

@@ -61,6 +61,7 @@ function declareFolders(program: Command): void {
     .command('remove')
     .description('Stop sharing a folder, without deleting its files')
     .argument('<dir>', 'One of the music folders', filePath)
+    .option('--missing', 'Keep sharing it, and only move its missing songs to the trash')
     .option('--json', 'Output the folders as JSON')
     .addHelpText('after', examples('folders remove ~/Downloads/Albums'))
     .action(async (dir, options) => (await import('../commands/folders.ts')).remove(dir, all(options)));

@@ -7,6 +7,7 @@ import { confirmHomeFolder } from '../confirm-home.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { heldSongsIn } from '../output/left-out.ts';
+import { lostSongsLines } from '../output/lost-songs.ts';
 import { print } from '../output/print.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
@@ -40,10 +41,14 @@ function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): s
 const scanningText = (): string => `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
 export async function list(options: FolderOptions): Promise<void> {
-  const folders = await (await Client.local(dataFolder(options))).api('GET /api/folders');
+  const client = await Client.local(dataFolder(options));
+  const folders = await client.api('GET /api/folders');
   if (options.json) return print(JSON.stringify(folders));
   const lines = folders.flatMap((folder) => [folderLine(folder), ...unreadableLines(folder)]);
   print(lines.join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
+
+  for (const { label, songs } of await client.api('GET /api/folders/lost'))
+    print(['', ...lostSongsLines({ path: label, songs, canRestore: true })].join('\n'));
 }
 
 export async function add(typed: string, options: FolderOptions): Promise<void> {
@@ -61,9 +66,18 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
   if (folders.at(-1)?.isInBackup) print("This folder is inside a backup, which isn't updated while you share it.");
 }
 
-export async function remove(typed: string, options: FolderOptions): Promise<void> {
+async function trashLost(client: Client, path: string, { json }: FolderOptions): Promise<void> {
+  const { songs } = await client.api('POST /api/folders/trash-lost', { body: { path } });
+  if (songs === 0)
+    throw new PeerError('NOT_FOUND', `no songs are missing from ${path}; to list the folders, run: ${program} folders`);
+  print(json ? JSON.stringify({ songs }) : `Moved ${plural(songs, 'missing song')} to the trash.`);
+}
+
+export async function remove(typed: string, options: FolderOptions & { readonly missing?: boolean }): Promise<void> {
   const path = pathOf(typed);
   const client = await Client.local(dataFolder(options));
+  if (options.missing) return trashLost(client, path, options);
+
   const before = await client.api('GET /api/folders');
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
 

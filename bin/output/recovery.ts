@@ -13,10 +13,6 @@ const COPIES = { online: 'yes', offline: 'offline', none: 'no' } as const;
 export const COPIES_DISK_MISSING =
   "The disk that holds this computer's copies is disconnected. Connect it to use them.";
 
-export const restInTrashText = (): string =>
-  "Now that this computer's music folder has music again, any songs that it still lacks count as deleted. " +
-  `To get them within 30 days, run: ${program} restore --deleted`;
-
 export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['trash']>['massDeletion']>): string {
   const { songs, atMs, withoutCopy = 0 } = deletion;
   const news = `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago.`;

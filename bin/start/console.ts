@@ -35,6 +35,7 @@ import {
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copy-obstacles.ts';
 import { heldSongsText, newlyLeftOutText } from '../output/left-out.ts';
+import { lostSongsLines } from '../output/lost-songs.ts';
 import { massDeletionText } from '../output/recovery.ts';
 import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
 
@@ -202,6 +203,9 @@ export async function peopleConsole(): Promise<Console> {
           return warn(massDeletionText(facts as { songs: number; atMs: number }));
         case 'left-out':
           return warn(newlyLeftOutText(facts as { path: string; reason: string }));
+        case 'lost-songs':
+          for (const line of lostSongsLines({ ...(facts as { songs: number; path: string }), canRestore: true })) warn(line);
+          return;
         case 'held-songs':
           return warn(heldSongsText(facts.songs as number));
         case 'shortfall':

@@ -50,6 +50,9 @@ const FoldersSchema = array(
 );
 export type FolderJson = Infer<typeof FoldersSchema>[number];
 
+const LostSongsSchema = object({ path, label, songs: count });
+export type LostSongsJson = Infer<typeof LostSongsSchema>;
+
 const PlaceSchema = object({ kind: oneOf(['music', 'downloads', 'home', 'disk']), path, name: text });
 export type PlaceJson = Infer<typeof PlaceSchema>;
 
@@ -145,6 +148,17 @@ export const computerRoutes = {
     audience: 'machine',
     body: input({ path: diskPath }),
     response: FoldersSchema,
+  },
+  'GET /api/folders/lost': {
+    summary: 'List the folders whose songs are missing, although nothing shows that they were deleted',
+    audience: 'machine',
+    response: array(LostSongsSchema),
+  },
+  'POST /api/folders/trash-lost': {
+    summary: "Move a folder's missing songs to the trash. The folder stays shared.",
+    audience: 'machine',
+    body: input({ path: diskPath }),
+    response: object({ songs: count }),
   },
   'POST /api/folders/rescan': {
     summary: 'Check the music folders for changes. The scan continues after the response.',

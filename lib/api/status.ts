@@ -225,6 +225,11 @@ const CatalogSchema = object(
       description:
         'Music folders on this computer, and folders inside them, that cannot be read. GET /api/files lists the reasons.',
     },
+    lostSongs: {
+      ...count,
+      description:
+        "Songs that are missing from this computer's readable or former music folders, and weren't seen to be deleted",
+    },
     otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
     rereading: {
       ...count,

@@ -20,6 +20,7 @@ export const KINDS = {
   'cannot-save': ['critical', 'advice'],
   'mass-deletion': ['critical', 'open-trash'],
   'wiped-tags': ['critical', 'open-trash'],
+  'lost-songs': ['critical', 'check-folders'],
   'unreadable-folders': ['warning', 'check-folders'],
   'damaged-files': ['critical', 'repair'],
   'unreadable-files': ['warning', 'repair'],
@@ -87,6 +88,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'wiped-tags': Songs;
   'unreadable-folders': Songs & { folders: number; folderNames: readonly string[]; canRestore: boolean };
   'damaged-files': Songs & { examples: readonly { title: string; artist: string }[] };
+  'lost-songs': Songs & { canRestore: boolean };
   'unreadable-files': Songs;
   'copy-only': Songs;
   away: { lans: readonly LanJson[]; asksIfHome: boolean };

@@ -32,19 +32,26 @@ function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson
   if (trashAtRisk) yield { kind: 'trash-at-risk', songs: trashAtRisk };
 }
 
-function* fileProblems({ peer, members, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
+function* fileProblems({ peer, members, catalog, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
   const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
+
+  // Until the scan has ended, missing songs may turn up in another folder.
+  const { lostSongs = 0, unreadableFolders = 0 } = catalog;
+  if (lostSongs > 0 && !catalog.scanning)
+    yield { kind: 'lost-songs', songs: lostSongs, canRestore: Boolean(copyOnly?.songs) };
 
   // Counts the songs that are reported as damaged or unreadable, so that `copy-only` below doesn't just repeat them.
   let repairable = damaged;
   for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
     const canRestore = songs > 0 && Boolean(copyOnly?.songs);
     const damagedThere = computer.id === peer.id ? damaged : 0;
-    if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames, canRestore };
-    else if (damagedThere === 0) yield { kind: 'unreadable-files', computer, songs };
-    else continue;
+    if (folders === 0 && damagedThere > 0) continue;
     repairable += Math.max(0, songs - damagedThere);
+
+    if (computer.id === peer.id && lostSongs > 0 && unreadableFolders === 0) continue;
+    if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames, canRestore };
+    else yield { kind: 'unreadable-files', computer, songs };
   }
 
   // Files that are restored on a retiring computer would be erased with it.

@@ -27,7 +27,10 @@ export interface StatusFacts {
   readonly disk: StatusJson['disk'];
   readonly database: StatusJson['database'];
   readonly copiesDiskMissing: boolean;
-  readonly music: Pick<OwnMusic, 'folderWarnings' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'>;
+  readonly music: Pick<
+    OwnMusic,
+    'folderWarnings' | 'lostPlaces' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'
+  >;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
 }
@@ -114,6 +117,7 @@ function catalogStatus({ catalog }: Session, { music }: StatusFacts): StatusJson
     scan: scanProgressJson(music.progress),
     problems,
     unreadableFolders: music.folderWarnings.length,
+    lostSongs: music.lostPlaces().reduce((sum, { songs, isAway }) => sum + (isAway ? 0 : songs), 0),
     rereading,
     otherFiles: music.otherFiles.length,
   };

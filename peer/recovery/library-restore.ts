@@ -154,14 +154,19 @@ export class LibraryRestore implements RestoreSource {
     const target = this.#target(root);
     const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
 
+    const read = (id: string): Promise<Uint8Array> => readers.companions.read(id, planned, signal);
+    const putSidecars = (path: string): Promise<void> =>
+      target.putSidecars(sidecarsBeside(path, { ...sidecarFactsOf(source), name }, read), 'no-copy');
+
     // A restore that uses stored names has reserved no path for a song that turns out to have none.
     const isUnreserved = this.#options.destinationsOf !== undefined && !name;
     const found = task.exists ? task : await target.findEarlier(isUnreserved ? task.others : [], file);
-    const place = found ?? (await target.put(name?.path ?? task.path, file, { open, changedMs }));
+    // The song appears last, because the next run of an interrupted restore skips the songs that the library has.
+    const from = { open, changedMs, whenWritten: putSidecars };
+    const place = found ?? (await target.put(name?.path ?? task.path, file, from));
     if (!place) return undefined;
 
-    const read = (id: string): Promise<Uint8Array> => readers.companions.read(id, planned, signal);
-    await target.putSidecars(sidecarsBeside(place.path, { ...sidecarFactsOf(source), name }, read), 'no-copy');
+    if (place.exists) await putSidecars(place.path);
     if (file.file !== planned.file) this.problems.add(place.path, 'other-tags');
     return place;
   }

@@ -11,6 +11,7 @@ import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { syncFolder } from '../../storage/files/durable.ts';
 import { entriesOf } from '../../storage/gate/entries.ts';
 import { lstat, mkdir, stat } from '../../storage/gate/fs.ts';
+import { isAudioName } from '../../storage/scanner/folders/folder.ts';
 import { isWindowsName, portablePath, safeName, type SongPath } from './file-names.ts';
 import type { Problems } from './problems.ts';
 import type { Sidecar } from './sidecars.ts';
@@ -127,11 +128,12 @@ export class NamedFolder {
   put(
     wanted: string,
     file: StoredLayout,
-    from: Numbering & { open: () => Contents; changedMs: number },
+    from: Numbering & { open: () => Contents; changedMs: number; whenWritten?: (path: string) => Promise<void> },
   ): Promise<Place | undefined> {
     const writing = this.#at(wanted, async (stem, extension) => {
       const place = await this.#choose(stem, extension, file, { isNumbered: from.isNumbered });
-      if (!place.exists) await writeNewFile(join(this.#root, place.path), from.open(), from.changedMs);
+      const whenWritten = async (): Promise<void> => from.whenWritten?.(place.path);
+      if (!place.exists) await writeNewFile(join(this.#root, place.path), from.open(), from.changedMs, whenWritten);
       return place;
     });
     return this.#attempt(wanted, writing);
@@ -217,9 +219,9 @@ export class NamedFolder {
   }
 
   /** Calls `use` with the path in a spelling that the disk accepts, after creating its folders if `creates` is set.
-   *  Paths that may compete for one file take turns. */
+   *  Paths that may compete for one file take turns. A song's sidecars are written during its turn. */
   #at<T>(path: string, use: (stem: string, extension: string) => Promise<T>, { creates = true } = {}): Promise<T> {
-    return this.#turns.run(keyOf(path), async () => {
+    return this.#turns.run(`${isAudioName(path)} ${keyOf(path)}`, async () => {
       const { name, ext } = posix.parse(path);
       let folder = '';
       const parts = path.split('/').slice(0, -1);

@@ -50,8 +50,14 @@ const partialOf = (path: string): string | Buffer =>
 
 export const removePartial = (path: string): Promise<void> => rm(partialOf(path)).catch(() => undefined);
 
-/** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
-export async function writeNewFile(path: string, contents: Contents, changedMs = 0): Promise<void> {
+/** @param whenWritten is awaited before the file gets its name
+ *  @throws PeerError EXISTS, and whatever `contents` or the disk throws */
+export async function writeNewFile(
+  path: string,
+  contents: Contents,
+  changedMs = 0,
+  whenWritten?: () => Promise<void>,
+): Promise<void> {
   const temporary = partialOf(path);
   const whole = pathOnDisk(path);
   await rm(temporary, { force: true });
@@ -63,6 +69,7 @@ export async function writeNewFile(path: string, contents: Contents, changedMs =
     } finally {
       await handle.close();
     }
+    await whenWritten?.();
     await putInPlace(temporary, whole, { replace: false });
   } finally {
     await rm(temporary, { force: true });

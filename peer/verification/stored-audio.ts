@@ -83,7 +83,7 @@ export class StoredAudio {
     const { files, originals, network } = this.#options;
     if (item.kind === 'original') {
       const file = await files.get(item.path);
-      return isOriginal(file) ? originals.verify(file, pace) : 'absent';
+      return isOriginal(file) && !file.lostFrom ? originals.verify(file, pace) : 'absent';
     }
     return (await network()).copies.verify(item.payload, pace).catch(verdictOfFailure);
   }

@@ -1,5 +1,5 @@
 // Looks at single paths that may lead to a share that hangs, for callers that a person is waiting for.
-import type { BigIntStats } from 'node:fs';
+import type { BigIntStats, Stats } from 'node:fs';
 import { join } from 'node:path';
 import { pathFromBytes, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -60,6 +60,11 @@ export async function lookUpFolder(
   const stats = await lookUp<BigIntStats>(call, group, isPatient);
   if (stats === NO_ANSWER) return stats;
   return stats?.isDirectory() ? `${stats.dev}:${stats.ino}` : undefined;
+}
+
+export async function lookUpStats(path: string, { group = path }: LookOptions = {}): Promise<Stats | undefined> {
+  const stats = await lookUp<Stats>({ name: 'stat', args: [pathOnDisk(path)] }, group);
+  return stats === NO_ANSWER ? undefined : stats;
 }
 
 export async function lookUpRealPath(

@@ -39,6 +39,9 @@ export interface KnownFile {
   readonly cue?: CueTracks;
   /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
   readonly isDamaged?: boolean;
+  /** The song's file is missing, but nothing shows that it was deleted. This is the music folder, mount or link that
+   *  it was in. See folders/evidence.ts. */
+  readonly lostFrom?: string | undefined;
   /** Identifies the audio of a file whose payload includes its tags. See kept-ids.ts. */
   readonly audioHash?: string;
   /** The first frame of an MP3 whose encoder hasn't finished. It has no audio, and may change as the file grows. */

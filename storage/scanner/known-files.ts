@@ -21,6 +21,7 @@ import { hasGrown } from './growth.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
+import { lostFilesOf, setAside } from './lost-songs.ts';
 import type { ScannedFile } from './scan-file.ts';
 
 export type { FileStore, KnownFile };
@@ -215,6 +216,14 @@ export class KnownFiles {
     this.#changes.add({ paths: [file.path], plan });
   }
 
+  /** Records that a song is lost, or that it is back at its path. @param lostFrom undefined if it is back */
+  setLost(path: string, lostFrom: string | undefined): void {
+    this.index.lost.set(path, lostFrom);
+    const plan = (now: KnownFile | undefined): Plan =>
+      now ? { writes: [{ path, file: { ...now, lostFrom } }] } : NO_CHANGE;
+    this.#changes.add({ paths: [path], plan });
+  }
+
   /** Gives the history of files that are about to be forgotten to the copies that remain. */
   passOnHistory(paths: readonly string[]): void {
     // If the store can't be read, forgetting the files fails too, and reports it.
@@ -242,11 +251,8 @@ export class KnownFiles {
 
   /** Removes a file that was deleted or is unreadable. @param problem why it couldn't be read */
   forget(path: string, problem?: string, cause?: LossCause): void {
-    this.index.delete(path);
-    this.#cueProblems.delete(path);
-    this.#refusedPictures.delete(path);
-    if (problem === undefined) this.problems.delete(path);
-    else this.problems.set(path, problem);
+    this.#removeFromIndex(path);
+    if (problem !== undefined) this.problems.set(path, problem);
 
     const announce = async (before: KnownFile): Promise<void> => {
       if (!before.description) return;
@@ -268,17 +274,14 @@ export class KnownFiles {
     const stamp = this.index.get(from);
     const problem = this.problems.get(from);
 
-    this.index.delete(from);
-    this.problems.delete(from);
-    this.#cueProblems.delete(from);
-    this.#refusedPictures.delete(from);
+    this.#removeFromIndex(from);
     if (problem !== undefined) this.problems.set(path, problem);
-    if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
+    if (stamp !== undefined) this.index.set(path, { ...stamp, disk, lostFrom: undefined });
 
     const plan = (before: KnownFile | undefined): Plan => {
       if (before === undefined) return NO_CHANGE;
       // Sidecars usually move with their song. The stamp makes sure that this is checked, even after a restart.
-      const after = { ...before, path, disk, companionStamp: UNKNOWN_COMPANIONS };
+      const after = { ...before, path, disk, companionStamp: UNKNOWN_COMPANIONS, lostFrom: undefined };
       return {
         writes: [{ path, file: after }, { path: from }],
         announce: () => (before.description ? this.#options.listener.onChanged(before, after, null) : undefined),
@@ -314,7 +317,9 @@ export class KnownFiles {
       const fragment = await this.#fragmentOf(file, before);
       const kept = !isAccepted && (await recordToKeep({ before, after: file, manifest, store }));
       const planFor = (record: KnownFile, hashes: Uint8Array | null): Plan | Promise<Plan> =>
-        this.#planWrite(fragment ?? before, record, hashes, fragment && { hasGrown: true });
+        fragment
+          ? this.#planWrite(fragment, record, hashes, { hasGrown: true })
+          : this.#planAmongLost(before, record, hashes);
       if (!kept) return planFor(file, manifest);
 
       if (this.index.get(file.path)) this.#putInIndex(kept);
@@ -338,6 +343,33 @@ export class KnownFiles {
     if (!addedMs || addedMs === description.details.addedMs) return file;
     const dated = (each: FileDescription): FileDescription => ({ ...each, details: { ...each.details, addedMs } });
     return { ...file, description: dated(description), ...(cue && { cue: { ...cue, tracks: cue.tracks.map(dated) } }) };
+  }
+
+  /** A file takes over from the lost files of its song, and leaves another lost song at its path in the library. */
+  async #planAmongLost(stored: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Promise<Plan> {
+    const { index } = this;
+    const { store, listener } = this.#options;
+    const aside = setAside(stored, file, index);
+    const before = aside ? undefined : stored;
+    const isNewSong = isOriginal(file) && before?.description?.song !== file.description.song;
+    const replaced = isNewSong ? await lostFilesOf(file, { store, index }) : [];
+
+    const [first] = replaced;
+    const after = first && !before?.description ? withHistory(file, first.description, first.cue) : file;
+    const own = this.#planWrite(before, after, manifest);
+    if (!aside && !first) return own;
+
+    const announce = async (): Promise<void> => {
+      if (aside) this.#putInIndex(aside);
+      for (const { path } of replaced) if (index.lost.placeOf(path)) this.#removeFromIndex(path);
+
+      await own.announce?.();
+      if (aside) await listener.onChanged(aside, aside, null);
+      for (const lost of replaced) await listener.onChanged(lost, after, null);
+    };
+
+    const others = [...replaced.map(({ path }) => ({ path })), ...(aside ? [{ path: aside.path, file: aside }] : [])];
+    return { writes: [...own.writes, ...others], announce };
   }
 
   /** A file inherits the history of its earlier record. A new path inherits that of a recently deleted song. */
@@ -365,6 +397,13 @@ export class KnownFiles {
     } else if (after.description && manifest) await listener.onFound(after, manifest);
   }
 
+  #removeFromIndex(path: string): void {
+    this.index.delete(path);
+    this.problems.delete(path);
+    this.#cueProblems.delete(path);
+    this.#refusedPictures.delete(path);
+  }
+
   #putInIndex(file: KnownFile): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     // An unknown time makes the next look at the folder read a file again whose tags were read in an older way.
@@ -373,7 +412,17 @@ export class KnownFiles {
     const companionStamp = song ? companionStampOf(file, description) : undefined;
     const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
 
-    const stamps = { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, guestStamp };
+    const stamps = {
+      sizeBytes,
+      mtimeMs,
+      ctimeMs,
+      inode,
+      disk,
+      sheetStamp,
+      companionStamp,
+      guestStamp,
+      lostFrom: file.lostFrom,
+    };
     this.index.set(path, { ...stamps, song, sidecarPaths: Object.values(file.sidecars ?? {}).join('\0') });
 
     if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);

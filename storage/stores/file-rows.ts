@@ -56,6 +56,7 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
       encodeHolding(description),
       file.blankFrame ?? null,
       file.sidecars ? encodeSidecars(file.sidecars) : null,
+      ...(file.lostFrom ? [encodePath(file.lostFrom)] : []),
     ],
     ctimeMs,
     file.readAs,
@@ -91,7 +92,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
   );
   const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
   const description = described === null ? null : decodeDescription(described);
-  const [blankFrame, sidecars] = description ? check.list(described).slice(3) : [];
+  const [blankFrame, sidecars, lostFrom] = description ? check.list(described).slice(3) : [];
   const file = {
     path,
     sizeBytes: check.count(sizeBytes),
@@ -109,6 +110,7 @@ export function decodeFile(path: string, row: Uint8Array): FileRow {
     ...(audioHash !== undefined && { audioHash: check.id<string>(audioHash) }),
     ...(blankFrame instanceof Uint8Array && { blankFrame }),
     ...(Array.isArray(sidecars) && { sidecars: decodeSidecars(sidecars) }),
+    ...(lostFrom instanceof Uint8Array && { lostFrom: decodePath(lostFrom) }),
   };
   return { file, hasCue: hasCue === true };
 }

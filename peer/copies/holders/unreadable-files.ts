@@ -1,5 +1,5 @@
-// Tells the network which of this computer's files can't be read, because they are damaged, in a missing folder or in iCloud.
-// Their songs stay in the library, but no computer counts on these files until they are back.
+// Tells the network which of this computer's files can't be read, because they are damaged, lost, in a missing folder
+// or in iCloud. Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
@@ -22,6 +22,7 @@ import type { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
+import { isWithin } from '../../../storage/scanner/folders/is-below.ts';
 import type { Replica } from '../../replication/replica.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { Originals } from '../../verification/originals.ts';
@@ -49,8 +50,9 @@ export interface UnreadableFilesOptions {
   readonly suspicion: Suspicion;
   /** The paths of the folders that can't be read; undefined before the first look. */
   readonly folders: () => readonly string[] | undefined;
-  /** The paths of the files that iCloud has replaced with stubs. */
-  readonly stubs: () => ReadonlySet<string>;
+  /** The paths of single files that aren't there: those that iCloud has replaced with stubs, and lost ones. */
+  readonly absent: () => readonly ReadonlySet<string>[];
+  readonly lostPlaces: () => readonly { readonly path: string }[];
   readonly shutdown: Shutdown;
   readonly trouble: Trouble;
 }
@@ -62,11 +64,11 @@ function isInside(path: string, folders: ReadonlySet<string>): boolean {
 
 export class UnreadableFiles {
   readonly #options: UnreadableFilesOptions;
-  /** The files that are away: each of their paths is a stub or in an unreadable folder. `folders` is the key of the
+  /** The files that are away: each of their paths is absent or in an unreadable folder. `folders` is the key of the
    *  unreadable folders for which this was worked out. */
   #away = { folders: keyOfFolders([]), files: new Map<FileId, SongId>() };
-  /** The stubs for which `#away` was worked out. */
-  #stubs: ReadonlySet<string> = new Set();
+  /** The absent paths for which `#away` was worked out. */
+  #absent: readonly ReadonlySet<string>[] = [];
   /** Files that have gained or lost a path since the last update. */
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
@@ -120,12 +122,16 @@ export class UnreadableFiles {
     const truth = new Map<string, Value>();
     // Paths never leave a computer, so only the folders' names are announced. They go first, because they start the
     // grace period for making new copies.
-    const names = folders.map((folder) => displayPath(basename(folder) || folder));
+    const unreadable = new Set(folders);
+    const lost = this.#options.lostPlaces().filter(({ path }) => !isWithin(path, unreadable));
+    const names = [...folders, ...lost.map(({ path }) => path)].map((folder) =>
+      displayPath(basename(folder) || folder),
+    );
     if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names }));
 
     const groups = new Map<string, string[]>();
     const wasSuspect = this.#options.suspicion.pending;
-    const found = await this.#find(new Set(folders));
+    const found = await this.#find(unreadable);
     // After new damage, this computer is suspect until it has checked all of its files (verification/suspicion.ts).
     // The suspicion must be announced before the first damaged file, and withdrawn only after the last. The check may
     // begin or end during `#find`, so the state is read on both sides of it.
@@ -156,13 +162,13 @@ export class UnreadableFiles {
     const key = keyOfFolders(folders);
     if (key !== this.#away.folders) {
       this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
-      this.#stubs = new Set();
+      this.#absent = [];
     }
 
-    for await (const { file, song } of this.#updateStubs()) moved.set(file, song);
-    const isAway = (path: string): boolean => this.#stubs.has(path) || isInside(path, folders);
+    for await (const { file, song } of this.#updateAbsent()) moved.set(file, song);
+    const isAway = (path: string): boolean => this.#absent.some((paths) => paths.has(path)) || isInside(path, folders);
     // Usually nothing is away and nothing was, so a scan's files needn't be looked up.
-    const isOrWasAnyAway = folders.size + this.#stubs.size + this.#away.files.size > 0;
+    const isOrWasAnyAway = folders.size + this.#away.files.size > 0 || this.#absent.some(({ size }) => size > 0);
     const toCheck = isOrWasAnyAway ? moved : [];
     for (const [file, song] of toCheck) {
       if (this.#task.isStopped) break;
@@ -178,12 +184,14 @@ export class UnreadableFiles {
     return found;
   }
 
-  /** Yields the files that have become stubs or stopped being stubs. */
-  async *#updateStubs(): AsyncGenerator<FileIds> {
-    const before = this.#stubs;
-    const now = this.#options.stubs();
-    this.#stubs = now;
-    const paths = before === now ? [] : [...before, ...now].filter((path) => before.has(path) !== now.has(path));
+  /** Yields the files that have become absent, or stopped being so. */
+  async *#updateAbsent(): AsyncGenerator<FileIds> {
+    const earlier = this.#absent;
+    this.#absent = this.#options.absent();
+    const paths = this.#absent.flatMap((now, i) => {
+      const before = earlier[i] ?? new Set<string>();
+      return before === now ? [] : [...before, ...now].filter((path) => before.has(path) !== now.has(path));
+    });
     while (paths.length > 0 && !this.#task.isStopped)
       for (const file of await this.#options.files.getMany(paths.splice(-FILES_PER_READ)))
         if (file?.description) yield file.description;

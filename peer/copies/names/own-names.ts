@@ -23,7 +23,7 @@ function below(root: string, path: string | undefined): string | undefined {
 /** The name that tells a music folder from this computer's others, numbered if several have it. A single folder needs
  *  none. */
 function folderNameOf(root: string, roots: readonly string[]): string {
-  if (roots.length === 1) return '';
+  if (roots.length === 1 || !roots.includes(root)) return '';
   const nameOf = (path: string): string => basename(path).replace(/^\./, '_') || 'Music';
   const position = roots.filter((other) => nameOf(other) === nameOf(root)).indexOf(root);
   return position === 0 ? nameOf(root) : `${nameOf(root)} (${position + 1})`;
@@ -73,7 +73,8 @@ export class OwnFileNames {
 
   async #nameOf(known: KnownFile): Promise<object | undefined> {
     const roots = await this.#music.roots();
-    const root = roots.find((each) => below(each, known.path) !== undefined);
+    // A lost song's folder may no longer be shared.
+    const root = roots.find((each) => below(each, known.path) !== undefined) ?? known.lostFrom;
     if (root === undefined) return undefined;
     return {
       path: below(root, known.path),

@@ -236,7 +236,8 @@ function openUnreadableFiles(context: Context): UnreadableFiles {
     originals: machine.originals,
     suspicion: machine.suspicion,
     folders: machine.unreadableFolders,
-    stubs: machine.stubs,
+    absent: () => [machine.stubs(), machine.lostPaths()],
+    lostPlaces: machine.lostPlaces,
   });
 }
 

@@ -25,6 +25,8 @@ export interface StartPlan {
   readonly reused: readonly SettingName[];
   /** The paths to scan. */
   readonly folders: readonly string[];
+  /** The real paths of the last run's folders. */
+  readonly formerFolders: readonly string[];
   readonly folderSource: FolderSource;
   readonly dropped: readonly DroppedFolder[];
   readonly suggestedFolder?: string | undefined;
@@ -58,5 +60,17 @@ export async function planStart(request: StartRequest, last: StartSettings, know
     throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
   // The sound card stays remembered while the speaker is off, but is not in use.
   const inUse = reused.filter((name) => name !== 'soundCard' || settings.speaker);
-  return { settings, reused: inUse, folders: paths, folderSource: source, dropped, suggestedFolder, warnings };
+  const formerFolders = [...(last.folders ?? []), ...(last.addedFolders ?? [])].map(
+    (path) => last.realPaths?.[path] ?? path,
+  );
+  return {
+    settings,
+    reused: inUse,
+    folders: paths,
+    formerFolders,
+    folderSource: source,
+    dropped,
+    suggestedFolder,
+    warnings,
+  };
 }

@@ -17,14 +17,11 @@ import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { isOriginal } from '../../../storage/files/verify-original.ts';
-import { lookUpRealPath } from '../../../storage/gate/look-up.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
-import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
-import type { LossCause } from '../../../storage/scanner/known-files.ts';
 import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
-import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
+import { type LostPlace, Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
@@ -44,11 +41,11 @@ import { ScanCompletion } from './scan-completion.ts';
 
 /** A rescan with no more files than a few albums is over before a notice would be of use. */
 const FEW_FILES = 50;
-/** The files of former music folders share one gate, so that a share that hangs is only waited for once. */
-const FORMER_FOLDERS = 'former music folders';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
+  /** The real paths of the last run's music folders. */
+  readonly formerFolders: readonly string[];
   /** Data folder of this machine. */
   readonly data: string;
   readonly database: Database;
@@ -103,6 +100,7 @@ export class OwnMusic implements MachineMusic {
   #announced: { readonly session: Session; readonly isUnfinished: boolean } | undefined;
   /** Whether the unfinished scan began without any songs. */
   #hadNoSongs = false;
+  #hasReportedLosses = false;
   #endFirstScan = (): void => undefined;
   /** Resolves when the first pass over the folders has ended, whether or not it succeeded. */
   readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
@@ -170,6 +168,8 @@ export class OwnMusic implements MachineMusic {
 
     return new Scanner({
       folders,
+      formerFolders: this.#options.formerFolders,
+      isInBackup: (path) => this.foldersInBackups.stillHas(path, { isLeftOut: true }),
       files: this.files,
       clock,
       background,
@@ -180,8 +180,11 @@ export class OwnMusic implements MachineMusic {
       flawOf: (file) => this.foldersInBackups.flawOf(file, latest()?.catalog.current),
       onFound: (file) => this.#announceChange({ after: file }),
       onChanged: (before, after, _manifest, cause) => this.#announceChange({ before, after, ...cause }),
-      onLost: async (file, cause) =>
-        this.#announceChange({ before: file, ...(await this.#causeOfLoss(file.path, cause)) }),
+      onLost: (file, cause) =>
+        this.#announceChange({
+          before: file,
+          ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause),
+        }),
       onEntrance: (folder) => this.foldersInBackups.check(folder),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onHeld: (songs) => log('held-songs', { songs }),
@@ -193,6 +196,12 @@ export class OwnMusic implements MachineMusic {
         void this.foldersInBackups.prune();
         if (this.#disks.setLinkedFiles(this.#scanner.filesOnOtherDisks)) void latest()?.places.refresh();
         this.#emitLook(looked);
+        this.#reportLosses().catch((error: unknown) => this.#logReadError(error));
+      },
+      onSongsLost: () => void (this.#hasReportedLosses = false),
+      onLostPaths: () => {
+        latest()?.unreadable.scanned([]);
+        onChange('scan');
       },
       onOtherFiles: () => onChange('scan'),
       onProgress: (progress) => {
@@ -331,6 +340,16 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.applyIgnoreFiles();
   }
 
+  /** Tells the scanner that a file or folder goes on purpose, so that its songs count as deleted. */
+  confirmRemoval(path: string): void {
+    this.#scanner.confirmRemoval(path);
+  }
+
+  /** Moves the lost songs of one of `lostPlaces` to the trash. */
+  giveUp(place: string): Promise<void> {
+    return this.#scanner.giveUp(place);
+  }
+
   /** The path under which a folder is being shared, if it is. */
   sharedAs(folder: string): Promise<string | undefined> {
     return this.#scanner.foundAs(folder);
@@ -384,6 +403,8 @@ export class OwnMusic implements MachineMusic {
     return (await this.roots()).filter((root) => !this.unreadableFolders()?.includes(root));
   };
   readonly stubs = (): ReadonlySet<string> => this.#scanner.stubs;
+  readonly lostPaths = (): ReadonlySet<string> => this.#scanner.lostPaths;
+  readonly lostPlaces = (): readonly LostPlace[] => this.#scanner.lostPlaces;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 
   /** @returns false if this computer is stopping */
@@ -451,14 +472,14 @@ export class OwnMusic implements MachineMusic {
     });
   }
 
-  /** Adds what the scanner can't know about a lost file: that it is in a backup, or in a former music folder. */
-  async #causeOfLoss(path: string, cause: LossCause | undefined): Promise<LossCause | undefined> {
-    if (this.foldersInBackups.stillHas(path, cause)) return { isKept: true };
-    if ((await this.#scanner.roots()).some((root) => isBelow(path, root))) return cause;
+  /** Logs the lost songs once the waiting files have been read, since the songs may only have been moved. */
+  async #reportLosses(): Promise<void> {
+    if (this.#hasReportedLosses) return;
+    this.#hasReportedLosses = true;
+    await this.#scanner.allRead();
 
-    // A file that can't be found counts as deleted, so that removing a dead disk's folder still offers a restore.
-    const exists = (await lookUpRealPath(path, { group: FORMER_FOLDERS })) !== undefined;
-    return exists ? { ...cause, isLeftOut: true } : cause;
+    for (const { path, songs, isAway } of this.lostPlaces())
+      if (!isAway) this.#options.log('lost-songs', { path: displayPath(path), songs });
   }
 
   async #announceChange(change: ScanChange): Promise<void> {

@@ -1,6 +1,6 @@
 // Adds and removes this computer's music folders while it is running.
 import { resolve } from 'node:path';
-import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
+import type { FolderJson, ListingJson, LostSongsJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { FILE_PROBLEMS_MAX, UNREADABLE_FOLDERS_SHOWN_MAX } from '../../../lib/limits.ts';
@@ -23,10 +23,13 @@ export interface MusicFoldersOptions {
   readonly music: Pick<
     OwnMusic,
     | 'applyIgnoreFiles'
+    | 'confirmRemoval'
     | 'excludedFolders'
     | 'foldersInBackups'
     | 'folderWarnings'
+    | 'giveUp'
     | 'heldSongs'
+    | 'lostPlaces'
     | 'reportScan'
     | 'setFolders'
     | 'sharedAs'
@@ -122,6 +125,9 @@ export class MusicFolders {
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async remove(typed: string): Promise<FolderJson[]> {
     const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
+    const isOnList = (await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath);
+    if (!isOnList && this.#hasLostSongs(realPath)) return this.trashLost(typed).then(() => this.list());
+
     const sharedAbove = await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
       const isListed = (await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath);
@@ -133,7 +139,16 @@ export class MusicFolders {
       return parent;
     });
 
-    const link = await unlessStalled(this.rescan().then(() => this.#options.music.sharedAs(realPath)));
+    const { music } = this.#options;
+    const withdraw = async (): Promise<string | undefined> => {
+      music.confirmRemoval(realPath);
+      await this.rescan();
+      // A look that was already waiting may have used up the confirmation before the folder was off the list.
+      if (this.#hasLostSongs(realPath)) await music.giveUp(realPath);
+      return music.sharedAs(realPath);
+    };
+
+    const link = await unlessStalled(withdraw());
     if (sharedAbove) throw sharedByParent(`${displayPath(path)} is off the list, but is still`, sharedAbove);
     if (link === undefined || link === NO_ANSWER) return this.list();
     throw new PeerError(
@@ -141,6 +156,25 @@ export class MusicFolders {
       `${displayPath(path)} is off the list, but a link still shares it as ${displayPath(link)}; delete the link to stop that`,
       { reason: 'sharedByLink', values: { link: displayPath(link) } },
     );
+  }
+
+  lost(): LostSongsJson[] {
+    return this.#options.music.lostPlaces().map(({ path, songs }) => ({ path, label: displayPath(path), songs }));
+  }
+
+  /** Moves a folder's lost songs to the trash. The folder stays shared. */
+  async trashLost(typed: string): Promise<{ songs: number }> {
+    const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
+    const place = this.lost().find((one) => one.path === path || one.path === realPath);
+    if (!place) return { songs: 0 };
+
+    await this.#options.music.giveUp(place.path);
+    this.#options.onChange();
+    return { songs: place.songs };
+  }
+
+  #hasLostSongs(folder: string): boolean {
+    return this.lost().some(({ path }) => path === folder);
   }
 
   async applyIgnoreFiles(): Promise<void> {

@@ -141,6 +141,7 @@ export class UndoneUploads {
       if (!(await isUnchanged(upload.root, file))) continue;
       times.set(file, Math.round((await lstat(placeOf(upload, file))).mtimeMs));
       await unlink(placeOf(upload, file));
+      this.#options.context.music.confirmRemoval(placeOf(upload, file));
     }
     const removed = [...times.keys()];
     await tidyUp(upload, removed);

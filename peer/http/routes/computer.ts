@@ -26,6 +26,10 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
     return { ok: true };
   },
 
+  'GET /api/folders/lost': ({ core }) => core.folders.lost(),
+
+  'POST /api/folders/trash-lost': ({ core, body }) => core.folders.trashLost(body.path),
+
   'POST /api/folders/apply-ignore': async ({ core }) => {
     await core.folders.applyIgnoreFiles();
     return { ok: true };

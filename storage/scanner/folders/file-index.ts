@@ -3,6 +3,7 @@
 import { basename, dirname, join, sep } from 'node:path';
 import type { SeenFile } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
+import { LostPaths } from './lost-paths.ts';
 
 export interface Stamp {
   readonly sizeBytes: number;
@@ -19,6 +20,8 @@ export interface Stamp {
   readonly guestStamp?: number | undefined;
   /** The paths in `KnownFile.sidecars`, separated by NUL. */
   readonly sidecarPaths?: string;
+  /** As `KnownFile.lostFrom`. */
+  readonly lostFrom?: string | undefined;
 }
 
 /** The companion stamp that is recorded for a folder without pictures and lyrics. */
@@ -68,6 +71,7 @@ const STAMP_NUMBERS = 8;
 const detached = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
 
 export class FileIndex {
+  readonly lost = new LostPaths();
   /** For each folder, the offsets in `#stamps` by file name. */
   readonly #folders = new FolderMap<Map<string, number>>();
   readonly #stamps: number[] = [];
@@ -89,6 +93,7 @@ export class FileIndex {
     const stamps = this.#stamps;
     const diskAndSong = stamps[at + 5]!;
     const sidecarPaths = this.#sidecarPaths[at / STAMP_NUMBERS];
+    const lostFrom = this.lost.placeOf(path);
     return {
       sizeBytes: stamps[at]!,
       mtimeMs: stamps[at + 1]!,
@@ -98,12 +103,14 @@ export class FileIndex {
       companionStamp: Number.isNaN(stamps[at + 6]) ? undefined : stamps[at + 6],
       ...(!Number.isNaN(stamps[at + 7]) && { guestStamp: stamps[at + 7] }),
       ...(sidecarPaths && { sidecarPaths }),
+      ...(lostFrom && { lostFrom }),
       disk: this.#disks[diskAndSong >> 1]!.disk,
       song: (diskAndSong & 1) === 1,
     };
   }
 
-  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, disk, song, ...sidecars }: Stamp): void {
+  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, disk, song, lostFrom, ...sidecars }: Stamp): void {
+    this.lost.set(path, lostFrom);
     const { sheetStamp = Number.NaN, companionStamp = Number.NaN, guestStamp = Number.NaN, sidecarPaths = '' } = sidecars;
     const [folder, name] = [dirname(path), basename(path)];
     let files = this.#folders.get(folder);
@@ -122,6 +129,7 @@ export class FileIndex {
   }
 
   delete(path: string): void {
+    this.lost.set(path, undefined);
     const [folder, name] = [dirname(path), basename(path)];
     const files = this.#folders.get(folder);
     this.#release(files?.get(name));

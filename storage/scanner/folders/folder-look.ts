@@ -1,5 +1,5 @@
 // One look at the music folders: what is there now against what is known. It decides nothing by events, so a look is right
-// whatever was missed before it. Songs on a disk that is away, and in folders that cannot be read, are kept.
+// whatever was missed before it. Songs in folders that cannot be read are kept, and missing-files.ts judges those that aren't there.
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { codeOf } from '../../../lib/errors.ts';
@@ -10,7 +10,7 @@ import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
 import { type GuestFiles, withArtistFiles, withInherited } from './artist-files.ts';
 import { hiddenMusicIn } from './dot-folders.ts';
 import { type FileIndex, hasOtherCompanions, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, NO_COMPANIONS, type Renamed } from './file-index.ts';
-import { deviceOf, DISK_AWAY, identityOf, isAudioName, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
+import { deviceOf, DISK_AWAY, identityOf, isAudioName, isSkippedName, isUnresponsive, reasonOf, ROOT_AWAY } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import type { FolderGates } from './folder-gates.ts';
@@ -29,13 +29,15 @@ export interface LookProblem extends Problem {
   readonly isOfFolder?: boolean;
 }
 
-export interface Look {
+export interface Findings {
+  /** Every file in the folders that were listed. */
+  readonly present: ReadonlyMap<string, SeenFile>;
   /** New, or different from what is known. */
   readonly changed: readonly SeenFile[];
   /** Known, under another path. */
   readonly renamed: readonly Renamed[];
   /** Known, and no more there. */
-  readonly gone: readonly string[];
+  readonly missing: readonly string[];
   readonly foldersGone: readonly string[];
   /** Music folders, and folders below them with known songs, that cannot be read now. Their songs are kept. */
   readonly rootProblems: readonly Problem[];
@@ -69,6 +71,7 @@ export interface FoundFolder {
   readonly device: string;
   /** A music folder, a link or a mount point: a recursive watch on a folder above it would not cover it. */
   readonly isTreeTop: boolean;
+  readonly isLink?: boolean;
 }
 
 export const ONLINE_ONLY = 'is stored only in the cloud';
@@ -107,8 +110,6 @@ function tooDeep(path: string, listing: Listing, { isLast }: { readonly isLast: 
 /** Ends the walk in a loop that the file system's numbers don't reveal. */
 const WALK_DEPTH_MAX = 4 * FOLDER_DEPTH_MAX;
 
-const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
-
 interface Contents {
   readonly listing: Listing;
   readonly ignoreFiles: readonly IgnoreFile[];
@@ -126,6 +127,7 @@ interface Visit {
   readonly isParentNew: boolean;
   readonly isAsked: boolean;
   readonly isTreeTop: boolean;
+  readonly isLink?: boolean;
 }
 
 export class FolderLook {
@@ -155,7 +157,7 @@ export class FolderLook {
     this.#isFull = options.asked === undefined;
   }
 
-  async run(): Promise<Look> {
+  async run(): Promise<Findings> {
     const { roots, asked = [], kept = [] } = this.#options;
     for (const folder of kept) this.#unreadable.add(folder);
     const wasMissing = [...this.#folders.missing.keys()];
@@ -173,7 +175,6 @@ export class FolderLook {
     this.#options.closing?.throwIfAborted();
     this.#findDeletedWhileAway(wasMissing);
     await this.#findUnpluggedMeanwhile();
-    await this.#findMissingDisks();
     this.#keepMissing();
     this.#keepRefused();
     const foldersGone = this.#forgetFolders(wasMissing);
@@ -183,7 +184,7 @@ export class FolderLook {
     const problems = this.#problems.filter(({ path }) => !isWithin(dirname(path), this.#away));
     const leftOut = this.#folders.leftOut();
     const unreadableFolders = outermostOf(new Map([...this.#refused, ...this.#missing]));
-    return { ...files, foldersGone, rootProblems, problems, unreadableFolders, leftOut, ...(guestFiles && { guestFiles }) };
+    return { ...files, present: this.#files, foldersGone, rootProblems, problems, unreadableFolders, leftOut, ...(guestFiles && { guestFiles }) };
   }
 
   // --- what is there
@@ -226,7 +227,7 @@ export class FolderLook {
   }
 
   /** Lists a folder that is new or back again, or asked for, and the same below it. */
-  async #visit(place: Place, { isParentNew, isAsked, isTreeTop }: Visit): Promise<void> {
+  async #visit(place: Place, { isParentNew, isAsked, isTreeTop, isLink = false }: Visit): Promise<void> {
     const { path, identity } = place;
     // A disk that is mounted again has lost all its watches. It may have other numbers, or the same.
     const wasUnreadable = this.#folders.missing.has(path) || this.#folders.refused.has(path);
@@ -235,7 +236,7 @@ export class FolderLook {
     this.#options.closing?.throwIfAborted();
     if (isWithin(path, this.#away)) return;
     this.#listed.add(path);
-    if (isNew) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop });
+    if (isNew) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop, isLink });
     const contents = await this.#list(place);
     if (contents === undefined) return;
     const { isExcluded, rules, listing: sifted } = await this.#sift(path, contents);
@@ -244,7 +245,7 @@ export class FolderLook {
     const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
     const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
-    this.#folders.add(place, { files: listing.files, isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
+    this.#folders.add(place, { files: listing.files, isEmpty: isEmpty(contents.listing), isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     if (await this.#deniesEntry(path, listing)) this.#warnOf({ path, reason: PERMISSION_DENIED });
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
@@ -256,7 +257,7 @@ export class FolderLook {
       if (disk === folder.path) this.#options.gates?.add(disk);
       // A disk has to be seen connected once for its pulling to be recognised.
       if (disk !== place.disk && !this.#folders.get(folder.path)) await this.#probe(folder.path);
-      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isTreeTop: folder.link || disk !== place.disk });
+      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isLink: folder.link, isTreeTop: folder.link || disk !== place.disk });
     }
   }
 
@@ -316,8 +317,7 @@ export class FolderLook {
       const listing = await this.#lister.list(place);
       const contents = { listing, ignoreFiles: await readIgnoreFiles(path, listing.ignoreFiles) };
       if (!isEmpty(listing) || !this.#options.index.isPopulated(path)) return contents;
-      if (isRoot ? this.#isRootAway(place) : await this.#isUnmounted(place)) this.#fail({ path, reason: isRoot ? ROOT_AWAY : DISK_AWAY });
-      else if (await isDeadMount(this.#topOf(place))) this.#failPlace(this.#topOf(place), isRoot ? ROOT_AWAY : DISK_AWAY);
+      if (await isDeadMount(this.#topOf(place))) this.#failPlace(this.#topOf(place), isRoot ? ROOT_AWAY : DISK_AWAY);
       else return contents;
     } catch (error) {
       // The folder may have gone since the one around it was listed.
@@ -326,25 +326,6 @@ export class FolderLook {
       if (isDiskFault(error)) await this.#probe(this.#topOf(place));
     }
     return undefined;
-  }
-
-  /** Whether an empty music folder may be the place of a disk that is away. After a start nobody knows, and it counts as one. */
-  #isRootAway({ path, identity }: Place): boolean {
-    const known = this.#folders.get(path);
-    return known === undefined || deviceOf(known.identity) !== deviceOf(identity);
-  }
-
-  /**
-   * Whether an empty folder is the place of a disk that is away: known files were on a disk there, and now none is mounted.
-   * Files that an earlier version recorded name no disk. They look like files that were deleted on purpose, and no rule tells
-   * the two apart. So they go if their disk is away at the first start, and are read anew when it is back.
-   */
-  async #isUnmounted({ path, identity }: Place): Promise<boolean> {
-    const disks = this.#options.index.disks();
-    if (!disks.includes(path) && !disks.includes(path + sep)) return false;
-    // Not `dirname`: where a link leads here, the folder around its target is meant.
-    const around = await this.#options.stat(`${path}${sep}..`);
-    return deviceOf(identityOf(around)) === deviceOf(identity);
   }
 
   /** Whether a folder can be listed but nothing in it can be opened, as after `chmod 644`. */
@@ -419,17 +400,6 @@ export class FolderLook {
     }
   }
 
-  /** Finds disks whose folders went with them: desktops remove the folder of a stick that is taken out. */
-  async #findMissingDisks(): Promise<void> {
-    const { index, roots, stat } = this.#options;
-    for (const disk of index.disks()) {
-      // No system removes a link when its disk goes. Somebody deleted the link, and its songs go too.
-      if (disk.endsWith(sep) || !this.#isGone(disk) || !roots.some((root) => isBelow(disk, root))) continue;
-      const isThere = await stat(disk).then(() => true, () => false);
-      if (!isThere) this.#fail({ path: disk, reason: DISK_AWAY });
-    }
-  }
-
   /** A look at some folders says nothing of what is missing elsewhere. */
   #keepMissing(): void {
     for (const [path, reason] of this.#folders.missing) {
@@ -448,13 +418,15 @@ export class FolderLook {
     this.#folders.refused = this.#refused;
   }
 
-  #compareFiles(guestFiles: GuestFiles | undefined): Pick<Look, 'changed' | 'renamed' | 'gone'> {
+  #compareFiles(guestFiles: GuestFiles | undefined): Pick<Findings, 'changed' | 'renamed' | 'missing'> {
     const { index } = this.#options;
     const gone = (this.#isFull ? index.folders() : [...new Set([...this.#listed, ...index.folders([...this.#lost])])])
       .filter((folder) => this.#isGone(folder) || (this.#listed.has(folder) && !isWithin(folder, this.#unreadable)))
       .flatMap((folder) => index.filesIn(folder))
       .filter((path) => !this.#files.has(path) && !this.#unreadable.has(path));
-    const missingDisks = index.disks().filter((disk) => this.#missing.has(disk));
+    const absent = new Set(gone);
+    const isOffDisk = (disk: string): boolean => this.#missing.has(disk) || this.#folders.isEmpty(disk) || !this.#folders.get(disk);
+    const missingDisks = index.disks().filter((disk) => !disk.endsWith(sep) && isOffDisk(disk));
     const changed: SeenFile[] = [];
     const moved: Renamed[] = [];
     for (const file of this.#files.values()) {
@@ -466,9 +438,10 @@ export class FolderLook {
       const from = known === undefined ? this.#findOn(missingDisks, file) : undefined;
       if (from === undefined) changed.push(file);
       else moved.push({ from, file });
+      if (from !== undefined) absent.delete(from);
     }
-    const found = index.matchRenames(changed, gone);
-    return { ...found, renamed: [...moved, ...found.renamed] };
+    const found = index.matchRenames(changed, [...absent]);
+    return { changed: found.changed, missing: found.gone, renamed: [...moved, ...found.renamed] };
   }
 
   /**

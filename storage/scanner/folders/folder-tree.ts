@@ -8,10 +8,18 @@ import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';
 import type { FolderGates } from './folder-gates.ts';
-import { FolderLook, type FoundFolder, isBelow, type Look, placesOf } from './folder-look.ts';
+import { type Findings, FolderLook, type FoundFolder, isBelow, isWithin, placesOf } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, reasonOf, type StatOf, statOf } from './folder.ts';
 import { HeldSongs } from './held-songs.ts';
 import { KnownFolders } from './known-folders.ts';
+import { LookSigns } from './look-signs.ts';
+import { type Judgement, MissingFiles } from './missing-files.ts';
+import { outermostOf } from './unreadable-folders.ts';
+
+export interface Look extends Omit<Findings, 'missing' | 'present'>, Judgement {
+  /** Whether all folders were listed, which may be more than was asked for. */
+  readonly isFull: boolean;
+}
 
 export interface FolderTreeOptions {
   readonly roots: readonly string[];
@@ -19,6 +27,9 @@ export interface FolderTreeOptions {
   readonly nested?: readonly string[];
   /** Folders outside the roots whose songs stay. */
   readonly kept?: readonly string[];
+  /** The music folders before these. */
+  readonly former?: readonly string[];
+  readonly signs?: LookSigns;
   readonly gates?: FolderGates;
   readonly closing?: AbortSignal;
   readonly index: FileIndex;
@@ -31,17 +42,33 @@ export interface FolderTreeOptions {
   onFolder(folder: FoundFolder): unknown;
 }
 
+/** Counts the places that are away among the folders that can't be read. */
+function lookOf(findings: Findings, judgement: Judgement, { isFull }: Pick<Look, 'isFull'>): Look {
+  const { missing: _missing, present: _present, ...found } = findings;
+  const reasons = new Map(judgement.away.map(({ path, reason }) => [path, reason]));
+  const unreadable = new Set(found.rootProblems.map(({ path }) => path));
+  const away = outermostOf(reasons).filter(({ path }) => !isWithin(path, unreadable));
+
+  const warnings = new Map([...away, ...found.unreadableFolders].map(({ path, reason }) => [path, reason]));
+  const rootProblems = [...found.rootProblems, ...away];
+  return { ...found, ...judgement, rootProblems, unreadableFolders: outermostOf(warnings), isFull };
+}
+
 export class FolderTree {
   readonly #options: FolderTreeOptions;
   readonly #stat: StatOf;
   readonly #folders: KnownFolders;
   readonly #held: HeldSongs;
+  readonly #signs: LookSigns;
+  readonly #missingFiles: MissingFiles;
 
   constructor(options: FolderTreeOptions) {
     this.#options = options;
     this.#stat = options.stat ?? statOf;
     this.#folders = new KnownFolders(this.#stat);
     this.#held = options.held ?? new HeldSongs(options.index);
+    this.#signs = options.signs ?? new LookSigns();
+    this.#missingFiles = new MissingFiles({ ...options, folders: this.#folders });
   }
 
   /**
@@ -77,6 +104,23 @@ export class FolderTree {
 
   /** @param asked the folders to scan, without their known subfolders; undefined scans everything */
   async look(asked?: ReadonlySet<string>): Promise<Look> {
+    const end = this.#signs.begin();
+    const part = asked && (await this.#find(asked));
+    const ofPart = part && (await this.#missingFiles.judgePart(part, this.#signs.current()));
+    if (part && ofPart) {
+      end(asked);
+      return lookOf(part, ofPart, { isFull: false });
+    }
+
+    const all = await this.#find(undefined);
+    const ofAll = await this.#missingFiles.judgeAll(all, this.#signs.current());
+    end(undefined);
+
+    const foldersGone = [...(part?.foldersGone ?? []).filter((folder) => !this.has(folder)), ...all.foldersGone];
+    return lookOf({ ...all, foldersGone }, ofAll, { isFull: true });
+  }
+
+  async #find(asked: ReadonlySet<string> | undefined): Promise<Findings> {
     const { gates, roots, index } = this.#options;
     gates?.addMountsIn(roots);
     // A full look first puts the known disks behind gates. A disk whose path ends with a separator is a link.
@@ -90,18 +134,23 @@ export class FolderTree {
       folders: this.#folders,
       held: this.#held,
       asked,
+      onFolder: (folder) => {
+        if (folder.isTreeTop) this.#missingFiles.addPlace(folder.path, { isLink: folder.isLink === true });
+        return this.#options.onFolder(folder);
+      },
     }).run();
   }
 
   /** The music folders, the disks inside them, and any other folders that are missing or can't be read. */
   places(): string[] {
     const refused = [...this.#folders.refused.keys()].slice(0, REFUSED_FOLDERS_CHECKED_MAX);
-    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys(), ...refused])];
+    const away = this.#missingFiles.away.map(({ path }) => path);
+    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys(), ...away, ...refused])];
   }
 
   /** Whether a place may have gone or returned since the last look. A readable one isn't listed, so its disk can stay asleep. */
   async needsLook(place: string): Promise<boolean> {
-    const isMissing = this.#folders.missing.has(place);
+    const isMissing = this.#folders.missing.has(place) || this.#missingFiles.away.some(({ path }) => path === place);
     const refusal = this.#folders.refused.get(place);
     if (!isMissing && refusal !== undefined) return (await this.#whyUnreadable(place)) !== refusal;
     try {

@@ -147,6 +147,7 @@ const LONE_SHEET = 'is a cue sheet without a supported audio file in its folder'
 
 const LINK_REASONS: Record<string, string> = { ENOENT: 'is a broken link', ELOOP: 'is a circular link' };
 
+export const ROOT_AWAY = 'is empty; its songs are kept in case its disk is not mounted';
 export const DISK_AWAY = 'is on a disk that is missing; its songs are kept';
 const SERVER_GONE = 'is on a server that is not responding';
 const NO_ANSWER = 'is not responding';

@@ -9,6 +9,7 @@ import type { LeftOut } from './left-out.ts';
 /** The results of listing one folder. */
 interface Findings {
   readonly files?: readonly SeenFile[];
+  readonly isEmpty: boolean;
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
   readonly unscanned: readonly string[];
@@ -28,6 +29,7 @@ export class KnownFolders {
   refused: ReadonlyMap<string, string> = new Map();
   /** Folders that are watched although their files are not shared. */
   readonly #excluded = new Set<string>();
+  readonly #empty = new Set<string>();
   /** The audio that a rule excludes, by the folder whose listing showed it. Held songs among it are still shared. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   /** `Listing.unscanned` of each folder. */
@@ -47,9 +49,12 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(place: Place, { files = [], isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles }: Findings): void {
+  add(place: Place, findings: Findings): void {
+    const { files = [], isEmpty, isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles } = findings;
     this.#disown(place.path);
     this.#places.set(place.path, place);
+
+    if (isEmpty) this.#empty.add(place.path);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
     if (unscanned.length > 0) this.unscanned.set(place.path, unscanned);
     if (rules.length > 0) this.#rules.set(place.path, rules);
@@ -67,6 +72,11 @@ export class KnownFolders {
 
   isExcluded(path: string): boolean {
     return this.#excluded.has(path);
+  }
+
+  /** Whether a folder has neither audio nor subfolders. */
+  isEmpty(path: string): boolean {
+    return this.#empty.has(path);
   }
 
   rulesIn(folder: string): IgnoreRules {
@@ -99,6 +109,8 @@ export class KnownFolders {
   /** Forgets the findings of a folder, and its claim to its identity. */
   #disown(path: string): void {
     this.#excluded.delete(path);
+    this.#empty.delete(path);
+
     this.#leftOut.delete(path);
     this.unscanned.delete(path);
     this.#rules.delete(path);

@@ -34,7 +34,8 @@ export class MusicRoots {
   /** Resolves once every folder has answered or is away. */
   readonly ready: Promise<unknown>;
   readonly #folders: readonly Folder[];
-  readonly #removed: readonly string[];
+  /** The real paths of the folders that these replace, and of those before. */
+  readonly removed: readonly string[];
 
   /** Puts the folders behind gates at once. @param before the folders that these replace */
   constructor(paths: readonly string[], onChange: (folder: string) => void, before?: MusicRoots) {
@@ -43,7 +44,7 @@ export class MusicRoots {
     this.#folders = paths
       .map((path) => resolve(path))
       .map((path) => ({ path, target: former.find((one) => one.path === path)?.target ?? path, state: 'unknown' }));
-    this.#removed = [...new Set([...(before ? before.#removed : []), ...former.map(({ target }) => target)])];
+    this.removed = [...new Set([...(before?.removed ?? []), ...former.map(({ target }) => target)])];
     this.ready = this.resolveRest();
   }
 
@@ -66,7 +67,7 @@ export class MusicRoots {
     const all = [...new Set(this.#folders.map((folder) => (isCertain(folder) ? folder.target : folder.path)))];
     const nested = all.filter((path) => all.some((other) => isBelow(path, other)));
     const isInDoubt = this.#folders.some((folder) => folder.state === 'unknown' && !isCertain(folder));
-    const explained = new Set(isInDoubt ? index.folders([...all, ...this.#removed]) : []);
+    const explained = new Set(isInDoubt ? index.folders([...all, ...this.removed]) : []);
     const isStray = (folder: string): boolean => !explained.has(folder) && !all.some((root) => isBelow(root, folder));
     const kept = isInDoubt ? index.folders().filter(isStray) : [];
     return { roots: all.filter((path) => !nested.includes(path)), nested, kept };

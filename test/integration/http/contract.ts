@@ -339,6 +339,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const folder = { body: { path: (await home(t)).music } };
   for (const action of ['browse', 'add', 'remove'] as const) await api(`POST /api/folders/${action}`, folder);
   await api('POST /api/folders/rescan');
+  await api('GET /api/folders/lost');
+  await api('POST /api/folders/trash-lost', folder);
   await api('POST /api/folders/apply-ignore');
   await api('POST /api/diagnostics/access');
   await api('POST /api/diagnostics/network');

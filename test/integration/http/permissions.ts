@@ -93,6 +93,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/folders/browse': ['machine', DRY],
   'POST /api/folders/add': ['machine', DRY],
   'POST /api/folders/remove': ['machine', DRY],
+  'GET /api/folders/lost': ['machine'],
+  'POST /api/folders/trash-lost': ['machine', DRY],
   'POST /api/folders/rescan': ['owner'],
   'POST /api/folders/apply-ignore': ['machine'],
   'GET /api/computer': ['owner'],

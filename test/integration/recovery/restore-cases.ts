@@ -51,13 +51,6 @@ t.test('a computer whose music disk was replaced restores its own songs by name,
   for (const name of ['booklet.pdf', 'rip.log']) t.notOk(copied.includes(before[name]!), `${name} was not copied`);
 });
 
-t.test('the songs of a replaced disk count as deleted once there is other music on it', async (t) => {
-  const nas = await withNewDisk(t, (await protectedAlbum(t)).nas);
-  await writeAlbum(nas.music, LATER);
-  await nas.peer.core.folders.rescan();
-  t.strictSame(...(await eventually(() => trashOf(nas), ['String: online'])));
-});
-
 t.test('removing a music folder puts its songs in the trash, and leaves its files alone', async (t) => {
   const { nas, hall } = await protectedAlbum(t);
   const files = await hashesIn(nas.music);

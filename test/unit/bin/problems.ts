@@ -54,6 +54,10 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'wiped-tags': [{ trash: { wipedTags: 2 } }, /!The tags of 2 songs/],
   'unreadable-folders': [unreadable(1), /!attic can't read its music folder, so/],
   'damaged-files': [{ ...unreadable(0, STATUS.peer), ...verified({ damaged: 1 }), copyOnly: { songs: 1 } }, /--repair/],
+  'lost-songs': [
+    { catalog: { lostSongs: 5 } },
+    /5 songs are missing from this computer[^]*folders remove --missing DIR/,
+  ],
   'unreadable-files': [unreadable(0), /!1 song on attic is damaged/],
   'copy-only': [{ ...disk({}, 0), copyOnly: { songs: 7 } }, /!7 songs have only copies/],
   away: [{ network: { away: true, lans: [LAN] } }, /!This local network \(10/],

@@ -8,7 +8,15 @@ const [HERE, NAMED, LAN, VPN] = ['127.0.0.1', 'sp-1a2b3c4d.local', '192.168.1.20
 const LOGIN = '/login?token=secret';
 
 const FIRST: Heading = {
-  plan: { settings: {}, reused: [], folders: ['/music'], folderSource: 'default', dropped: [], warnings: [] },
+  plan: {
+    settings: {},
+    reused: [],
+    folders: ['/music'],
+    formerFolders: [],
+    folderSource: 'default',
+    dropped: [],
+    warnings: [],
+  },
   house: { name: 'home', isOpen: false },
   addresses: { here: HERE, named: NAMED, lan: LAN, vpn: [VPN] },
   port: { number: 7700, defaultRefusal: undefined },

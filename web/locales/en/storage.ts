@@ -102,6 +102,13 @@ export const folders = {
   newlyLeftOut: (songs: number): string =>
     `Stopped sharing ${common.songs(songs)}. No files were deleted. To undo this, review your [music folders].`,
   held: (songs: number): string => `Still sharing ${common.songs(songs)} that an ignore file leaves out.`,
+  lost: (songs: number): string => `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} missing`,
+  lostMore: 'Missing songs stay in your library, and their copies are kept.',
+  restoreLost: 'Restore',
+  trashLost: 'Move to trash',
+  trashLostTitle: 'Move the missing songs to the trash?',
+  trashLostMore: (folder: string): string =>
+    `The songs that are missing from ${folder} will leave your library. Their copies will be deleted after 30 days.`,
   applyIgnore: 'Stop sharing',
   applyIgnoreTitle: 'Stop sharing these songs?',
   applyIgnoreMore: 'Songs that aren’t in another music folder will go to the trash. Your files won’t be deleted.',

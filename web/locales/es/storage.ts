@@ -108,6 +108,13 @@ export const folders: Texts['folders'] = {
   newlyLeftOut: (songs) =>
     `Has dejado de compartir ${common.songs(songs)}. No se ha eliminado ningún archivo. Para deshacerlo, revisa tus [carpetas de música].`,
   held: (songs) => `Sigues compartiendo ${common.songs(songs)} que un archivo de exclusión deja fuera.`,
+  lost: (songs) => `${plural(songs, { one: 'Falta', other: 'Faltan' })} ${common.songs(songs)}`,
+  lostMore: 'Las canciones que faltan siguen en tu biblioteca, y sus copias se conservan.',
+  restoreLost: 'Restaurar',
+  trashLost: 'Mover a la papelera',
+  trashLostTitle: '¿Mover a la papelera las canciones que faltan?',
+  trashLostMore: (folder) =>
+    `Las canciones que faltan en ${folder} saldrán de tu biblioteca. Sus copias se eliminarán a los 30 días.`,
   applyIgnore: 'Dejar de compartir',
   applyIgnoreTitle: '¿Dejar de compartir estas canciones?',
   applyIgnoreMore:

@@ -32,6 +32,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     words.unreadableFolders(one.computer.name, one.folders, one.folderNames),
     one.canRestore && words.ifGone,
   ],
+  'lost-songs': ({ computer, songs }) => [words.lostSongs(computer.name, songs), words.lostSongsMore],
   'damaged-files': ({ computer }) => [words.damaged(computer.name)],
   'unreadable-files': ({ computer }) => [words.damaged(computer.name)],
   'copy-only': ({ songs }) => [words.copyOnly(songs)],

@@ -15,6 +15,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import t, { type Test } from 'tap';
 import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
+import { LookSigns } from '../../../../storage/scanner/folders/look-signs.ts';
 
 /** Says that `folder` and everything in it is on another device than the rest, as long as it is mounted. */
 const mountedAt =
@@ -31,6 +32,7 @@ class Music {
   readonly watched: string[] = [];
   /** What the disk says of a file or folder; a test may change it. */
   disk: (stats: Stats, path: string) => Partial<Stats> = () => ({});
+  readonly #signs = new LookSigns();
   #tree: FolderTree;
 
   constructor(t: Test, ...files: readonly string[]) {
@@ -70,8 +72,10 @@ class Music {
       folders.length === 0 ? undefined : new Set(folders.map((folder) => join(this.folder, folder))),
     );
     for (const path of look.gone) this.index.delete(path);
+    for (const [path, place] of look.lost) this.index.lost.set(path, place);
+    for (const path of look.returned) this.index.lost.set(path, undefined);
     for (const { from, file } of look.renamed) {
-      this.index.set(file.path, { ...this.index.get(from)!, disk: file.disk });
+      this.index.set(file.path, { ...this.index.get(from)!, disk: file.disk, lostFrom: undefined });
       this.index.delete(from);
     }
     for (const file of look.changed) this.index.set(file.path, { ...file, song: true });
@@ -80,9 +84,16 @@ class Music {
       ...look.changed.map(({ path }) => `changed ${short(path)}`).sort(),
       ...look.renamed.map(({ from, file }) => `renamed ${short(from)} to ${short(file.path)}`),
       ...look.gone.map((path) => `gone ${short(path)}`).sort(),
+      ...[...look.lost.keys()].map((path) => `lost ${short(path)}`).sort(),
       ...look.rootProblems.map(({ path, reason }) => `missing: ${short(path)} ${reason}`),
       ...look.problems.map(({ path, reason }) => `problem: ${short(path)} ${reason}`),
     ];
+  }
+
+  /** The watcher reports changes in these folders, which leads to a look at them. */
+  notice(...folders: readonly string[]): Promise<string[]> {
+    for (const folder of folders) this.#signs.addEvent(join(this.folder, folder));
+    return this.look(...folders);
   }
 
   /** The program starts again: it knows the songs, and nothing of folders. */
@@ -98,6 +109,7 @@ class Music {
     return new FolderTree({
       roots: [this.folder],
       index: this.index,
+      signs: this.#signs,
       onFolder: ({ path }) => this.watched.push(path.slice(this.folder.length + 1).replaceAll(sep, '/')),
       stat: async (path) => {
         const stats = await stat(path);
@@ -155,6 +167,7 @@ t.test(
 
 t.test('songs that an earlier version found in a bin are forgotten', async (t) => {
   const music = new Music(t, '#recycle/old.mp3', 'Album/song.mp3');
+  await music.look();
   music.index.set(music.at('#recycle/old.mp3'), {
     sizeBytes: 1,
     mtimeMs: 1,
@@ -163,7 +176,7 @@ t.test('songs that an earlier version found in a bin are forgotten', async (t) =
     song: true,
     disk: '',
   });
-  t.strictSame(await music.look(), ['changed Album/song.mp3', 'gone #recycle/old.mp3']);
+  t.strictSame(await music.look(), ['gone #recycle/old.mp3']);
 });
 
 t.test(
@@ -251,7 +264,7 @@ t.test(
 
     rmSync(music.at('nas/Album'), { recursive: true });
     t.strictSame(
-      await music.look(),
+      await music.notice('nas'),
       ['gone nas/Album/1.mp3', 'gone nas/Album/2.mp3'],
       'what is deleted from it is gone',
     );
@@ -267,7 +280,7 @@ t.test('a folder that is emptied or deleted on purpose loses its songs', async (
 });
 
 t.test('a folder that was emptied or deleted on purpose while the program was off loses its songs', async (t) => {
-  const music = new Music(t, 'emptied/a.mp3', 'deleted/b.mp3', 'nas/c.mp3', 'nas/emptied/d.mp3');
+  const music = new Music(t, 'emptied/a.mp3', 'deleted/b.mp3', 'nas/c.mp3', 'nas/emptied/d.mp3', 'e.mp3', 'nas/f.mp3');
   music.disk = mountedAt(music.at('nas'));
   await music.look();
   for (const song of ['emptied/a.mp3', 'nas/c.mp3', 'nas/emptied/d.mp3']) rmSync(music.at(song));
@@ -313,23 +326,20 @@ for (const isRestarted of [false, true]) {
   );
 }
 
-t.test(
-  'the songs of a disk that will not come back are given up by a folder in its place that is not empty',
-  async (t) => {
-    const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
-    music.disk = mountedAt(music.at('stick'));
-    await music.look();
-    rmSync(music.at('stick'), { recursive: true });
-    music.disk = () => ({});
-    music.restart();
-    const missing = ['missing: stick is on a disk that is missing; its songs are kept'];
-    t.strictSame(await music.look(), missing);
-    mkdirSync(music.at('stick'));
-    t.strictSame(await music.look(), missing, 'an empty one may be its mount point');
-    mkdirSync(music.at('stick/nothing'));
-    t.strictSame(await music.look(), ['gone stick/Album/b.mp3', 'gone stick/a.mp3']);
-  },
-);
+t.test('the songs of a disk that will not come back are lost once the folder in its place is not empty', async (t) => {
+  const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
+  music.disk = mountedAt(music.at('stick'));
+  await music.look();
+  rmSync(music.at('stick'), { recursive: true });
+  music.disk = () => ({});
+  music.restart();
+  const missing = ['missing: stick is on a disk that is missing; its songs are kept'];
+  t.strictSame(await music.look(), missing);
+  mkdirSync(music.at('stick'));
+  t.strictSame(await music.look(), missing, 'an empty one may be its mount point');
+  mkdirSync(music.at('stick/nothing'));
+  t.strictSame(await music.look(), ['lost stick/Album/b.mp3', 'lost stick/a.mp3']);
+});
 
 t.test('a stick that comes back under another name is known, and no more missing under the old one', async (t) => {
   const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
@@ -371,7 +381,7 @@ t.test('a song that was recorded without its disk is recorded again, once', asyn
   t.strictSame(await music.look(), [], 'a server that is mounted when it is used does not always show its disk');
 });
 
-t.test('a link to another disk keeps its songs while the disk is away, until the link is deleted', async (t) => {
+t.test('a link to another disk keeps its songs while the disk is away, also if the link is then deleted', async (t) => {
   const music = new Music(t, 'local.mp3', '../mnt/usb/a.mp3');
   const usb = music.beside('mnt/usb');
   symlinkSync(usb, music.at('link'), 'junction');
@@ -388,7 +398,7 @@ t.test('a link to another disk keeps its songs while the disk is away, until the
   music.restart();
   t.strictSame(await music.look(), ['missing: link is on a disk that is missing; its songs are kept']);
   rmSync(music.at('link'));
-  t.strictSame(await music.look(), ['gone link/a.mp3']);
+  t.strictSame(await music.look(), ['lost link/a.mp3']);
 });
 
 t.test('a linked folder whose disk is away, and a server that does not answer, lose no song', async (t) => {
@@ -408,5 +418,58 @@ t.test('a linked folder whose disk is away, and a server that does not answer, l
   ]);
   rmSync(music.at('link'));
   music.disk = () => ({});
-  t.strictSame(await music.look(), ['gone link/a.mp3']);
+  t.strictSame(await music.look(), ['lost link/a.mp3']);
+});
+
+t.test('a link that is deleted while it is watched takes its songs along', async (t) => {
+  const music = new Music(t, '../usb/a.mp3');
+  symlinkSync(music.beside('usb'), music.at('link'), 'junction');
+  await music.look();
+  rmSync(music.at('link'));
+  t.strictSame(await music.notice(''), ['gone link/a.mp3']);
+});
+
+t.test('a linked folder is judged apart from the folder around it', async (t) => {
+  const music = new Music(t, 'local.mp3', 'old.mp3', '../usb/a.mp3');
+  symlinkSync(music.beside('usb'), music.at('link'), 'junction');
+  await music.look();
+  for (const file of ['old.mp3', '../usb/a.mp3']) rmSync(music.at(file));
+  music.add('../usb/new.mp3');
+  music.restart();
+  t.strictSame(await music.look(), ['changed link/new.mp3', 'gone old.mp3', 'lost link/a.mp3']);
+});
+
+t.test('a disk that is swapped while it is watched loses its songs, whatever happens on the new one', async (t) => {
+  const music = new Music(t, 'Old/a.mp3');
+  await music.look();
+  renameSync(music.folder, music.beside('dead'));
+  music.add('New/b.mp3', 'New/c.mp3');
+  t.strictSame(await music.notice('', 'Old'), ['changed New/b.mp3', 'changed New/c.mp3', 'lost Old/a.mp3']);
+  rmSync(music.at('New/c.mp3'));
+  t.strictSame(await music.notice('', 'New'), ['gone New/c.mp3']);
+  music.restart();
+  t.strictSame([await music.look(), music.songs], [[], ['New/b.mp3', 'Old/a.mp3']]);
+
+  renameSync(music.beside('dead/Old'), music.at('Old'));
+  await music.notice('');
+  t.equal(music.index.lost.counts.size, 0, 'until they return');
+});
+
+t.test('a folder that is emptied counts as cleaned up only if that was watched', async (t) => {
+  const music = new Music(t, 'Show/1.mp3');
+  await music.look();
+  rmSync(music.at('Show'), { recursive: true });
+  t.strictSame(await music.notice('', 'Show'), ['gone Show/1.mp3']);
+
+  music.add('Show/2.mp3');
+  await music.notice('');
+  rmSync(music.at('Show'), { recursive: true });
+  t.match(await music.look(), [/^missing: +is empty/], 'a share that is suddenly empty sends no event');
+});
+
+t.test('a look at one folder finds its evidence in the others', async (t) => {
+  const music = new Music(t, 'One/a.mp3', 'Two/b.mp3');
+  await music.look();
+  rmSync(music.at('One/a.mp3'));
+  t.strictSame(await music.look('One'), ['gone One/a.mp3']);
 });

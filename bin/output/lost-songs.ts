@@ -1,0 +1,20 @@
+// The offer for songs whose files are missing, although nothing shows that they were deleted.
+import { program } from '../program.ts';
+import { restoreCopiesCommand } from './recovery.ts';
+import { plural, printable } from './text.ts';
+
+interface LostSongs {
+  readonly songs: number;
+  readonly canRestore: boolean;
+  /** Their folder. The status doesn't have it, because everyone in the house can read that. */
+  readonly path?: string;
+}
+
+export function lostSongsLines({ songs, canRestore, path }: LostSongs): string[] {
+  const from = path === undefined ? `this computer; for the folder, run: ${program} folders` : printable(path);
+  return [
+    `${plural(songs, 'song is', 'songs are')} missing from ${from}`,
+    ...(canRestore ? [`To restore the music from its copies, run: ${restoreCopiesCommand()}`] : []),
+    `If you deleted it, move it to the trash with: ${program} folders remove --missing DIR`,
+  ];
+}

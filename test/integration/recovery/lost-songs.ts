@@ -1,0 +1,177 @@
+// The songs of a dead disk stay in the library until they return or somebody gives them up.
+import { cp, mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { until } from '../../lab/until.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { stall } from '../../fixtures/faults/faulty-disk.ts';
+import { flac } from '../../fixtures/audio.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
+import { expectFixed, expectNoProblems, expectProblem } from '../../fixtures/problems.ts';
+import { settled } from '../../fixtures/settled.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+
+const album = (music: string, name: string, titles: readonly string[]): Promise<string> =>
+  writeAlbum(music, { artist: 'Ida Marsh', album: name, year: 2003, titles, format: 'flac', seconds: 1 });
+
+const trashOf = async ({ api }: Computer): Promise<string[]> =>
+  (await api.get('trash')).songs.map(({ title }: { title: string }) => title).sort();
+
+const lostOn = async ({ api }: Computer): Promise<number[]> =>
+  (await api.get('folders/lost')).map(({ songs }: { songs: number }) => songs);
+
+/** The attic has two albums, and the hall has their copies. */
+async function house(t: Test) {
+  const folders = await home(t);
+  const reeds = await album(folders.music, 'Reeds', ['Heron', 'Punt']);
+  const locks = await album(folders.music, 'Locks', ['Sluice', 'Weir']);
+  await writeFile(join(locks, 'Weir.lrc'), '[00:00.10]Over the weir\n');
+  const files = await hashesIn(folders.music);
+
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
+  await protectedSongs(attic, 4);
+  await settled(attic, hall);
+
+  const start = (music = folders.music): Promise<Computer> => computer(t, 'attic', { ...folders, music });
+  const replaceDisk = async (): Promise<void> => {
+    await rename(folders.music, `${folders.music}.dead`);
+    await mkdir(folders.music);
+  };
+  return { music: folders.music, reeds, locks, files, attic, hall, start, replaceDisk };
+}
+
+async function expectNothingLost(t: Test, attic: Computer, hall: Computer, trash: string[] = []): Promise<void> {
+  t.strictSame(...(await eventually(() => lostOn(attic), [])));
+  await settled(attic, hall);
+  for (const one of [attic, hall]) {
+    await expectNoProblems(t, one);
+    t.strictSame(await trashOf(one), trash);
+  }
+}
+
+t.test('a new album on a new disk never makes the old songs count as deleted', async (t) => {
+  const { music, attic: first, hall, start, replaceDisk } = await house(t);
+  await replaceDisk();
+  await album(music, 'Fen', ['Eel']);
+  await expectProblem(t, first, 'lost-songs', { songs: 4 });
+  await first.api.album('Fen', 1);
+  await first.peer.stop();
+
+  const attic = await start();
+  await expectProblem(t, attic, 'lost-songs', { songs: 4, canRestore: true });
+  await expectProblem(t, hall, 'unreadable-folders', { songs: 4, canRestore: true });
+  t.strictSame([await trashOf(attic), await trashOf(hall)], [[], []]);
+  t.match(
+    attic.events.filter(({ event }) => event === 'lost-songs'),
+    [{ songs: 4 }],
+  );
+  t.match((await attic.run('status')).stdout, /4 songs are missing.*restore --copy-only.*remove --missing/s);
+  const { stdout: safe } = await attic.run('safe');
+  t.match(safe, /4 songs are missing/);
+
+  const [song] = await attic.api.album('Reeds', 2);
+  const audio = await fetch(`${attic.peer.httpUrl}/api/songs/${song!.id}/audio`);
+  t.match(Buffer.from(await audio.arrayBuffer()).toString('latin1'), /^fLaC/, 'they play from their copies');
+
+  t.match((await attic.run('folders', 'remove', '--missing', music)).stdout, /Moved 4 missing songs to the trash/);
+  await expectFixed(t, attic, 'lost-songs', 'check-folders');
+  t.strictSame(...(await eventually(() => trashOf(hall), ['Heron', 'Punt', 'Sluice', 'Weir'])));
+  t.match(await attic.api.get('folders'), [{ path: music }]);
+  t.match(await attic.run('folders', 'remove', '--missing', music), { code: 4, stderr: /no songs are missing/ });
+});
+
+for (const mode of [['--computer', 'attic'], ['--copy-only']])
+  t.test(`an interrupted restore ${mode[0]} finishes when it is run again`, async (t) => {
+    const { music, locks, files, attic: first, hall, start, replaceDisk } = await house(t);
+    await first.peer.stop();
+    await replaceDisk();
+    const second = await start();
+    await expectProblem(t, second, 'unreadable-folders', { songs: 4, canRestore: true });
+
+    const lyrics = stall(join(locks, 'Weir.lrc'));
+    t.teardown(lyrics.resume);
+    const request = mode[1] ? { machine: second.peer.core.id } : { copyOnly: true };
+    await second.api.post('restore', { ...request, to: music, originalNames: true });
+    await until(
+      'three songs are restored',
+      SOON_MS,
+      () => second.peer.core.restore.latest?.restored,
+      (n) => n === 3,
+    );
+    t.notOk((await readdir(locks)).includes('Weir.flac'), 'a song waits for its lyrics');
+
+    const stopped = second.peer.stop();
+    await eventually(
+      () =>
+        fetch(second.peer.httpUrl).then(
+          () => true,
+          () => false,
+        ),
+      false,
+    );
+    lyrics.resume();
+    await stopped;
+    // Unlike a kill, a stop lets the last file finish.
+    for (const name of await readdir(locks)) if (!name.startsWith('Sluice')) await rm(join(locks, name));
+
+    const attic = await start();
+    await expectProblem(t, attic, 'lost-songs', { songs: 1, canRestore: true });
+    t.match(await attic.run('restore', ...mode, '--to', music, '--original-names'), { code: 0 });
+    t.strictSame(await hashesIn(music), files);
+    await expectNothingLost(t, attic, hall);
+  });
+
+t.test('starting with another folder keeps the songs of a missing one, until they are restored there', async (t) => {
+  const { music, files, attic: first, hall, start } = await house(t);
+  await first.peer.stop();
+  await rm(music, { recursive: true });
+  const other = (await home(t)).music;
+  const attic = await start(other);
+  await expectProblem(t, attic, 'lost-songs', { songs: 4, canRestore: true });
+  t.match((await attic.run('folders')).stdout, `4 songs are missing from ${music}`);
+
+  await attic.run('restore', '--copy-only', '--to', other, '--original-names');
+  t.strictSame(await hashesIn(other), files);
+  await expectNothingLost(t, attic, hall);
+});
+
+t.test('deleting, moving to a new disk, retagging everything and cleaning up leave no notice', async (t) => {
+  const { music, reeds, attic: first, hall, start } = await house(t);
+  await first.peer.stop();
+  await rm(reeds, { recursive: true });
+  const second = await start();
+  await expectNothingLost(t, second, hall, ['Heron', 'Punt']);
+  await second.peer.stop();
+
+  const disk = (await home(t)).music;
+  await cp(music, disk, { recursive: true });
+  await rm(music, { recursive: true });
+  const third = await start(disk);
+  await expectNothingLost(t, third, hall, ['Heron', 'Punt']);
+  await third.peer.stop();
+
+  await rm(join(disk, 'Locks (flac)'), { recursive: true });
+  const retagged = await album(disk, 'Locks and Weirs', ['Sluice', 'Weir']);
+  const attic = await start(disk);
+  await attic.api.album('Locks and Weirs', 2);
+  await expectNothingLost(t, attic, hall, ['Heron', 'Punt']);
+
+  await rm(retagged, { recursive: true });
+  t.strictSame(...(await eventually(() => trashOf(attic), ['Heron', 'Punt', 'Sluice', 'Weir'])));
+  t.strictSame(await lostOn(attic), []);
+  t.notOk([second, third, attic].some(({ events }) => events.some(({ event }) => event === 'lost-songs')));
+});
+
+t.test('another song under the path of a lost one does not replace it', async (t) => {
+  const { reeds, attic: first, hall, start, replaceDisk } = await house(t);
+  await first.peer.stop();
+  await replaceDisk();
+  await mkdir(reeds);
+  await writeFile(join(reeds, 'Heron.flac'), flac({ seconds: 0.5, frequency: 99, tags: { title: 'Other' } }));
+  const attic = await start();
+  await expectProblem(t, attic, 'lost-songs', { songs: 4 });
+  await expectProblem(t, hall, 'unreadable-folders', { songs: 4 });
+  t.strictSame(await trashOf(hall), []);
+});

@@ -34,6 +34,7 @@ t.test("other guests' plays and a playlist whose name is taken stay with Guest",
     const page = await browser.newPage({ reducedMotion: 'reduce' });
     page.setDefaultTimeout(4 * SOON_MS);
     await page.addInitScript(`localStorage.setItem('guest-activity', ${JSON.stringify(JSON.stringify({ actions }))})`);
+    await page.addInitScript(`localStorage.setItem('welcome', 'done')`);
     await page.goto(url);
     await page.getByRole('button', { name: 'Enter your name' }).click();
     await page.getByRole('textbox', { name: 'Your name' }).fill(name);

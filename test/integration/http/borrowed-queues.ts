@@ -6,6 +6,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { audiobookPeer, CHAPTER_MS } from '../../fixtures/houses/audiobook.ts';
 import { addPeople, asMachine, browserOf } from '../../fixtures/private-house.ts';
+import { settled } from '../../fixtures/settled.ts';
 
 const { peer, idOf } = await audiobookPeer(t);
 await peer.core.network.close({ newKey: false });
@@ -28,6 +29,8 @@ const connect = (id: DeviceId, person: string): (() => void) =>
 /** Anna's places, as each chapter's number and the minute in it. */
 async function places(): Promise<string[]> {
   await peer.core.autoBookmarks.changed();
+  // An earlier check may still be writing its place.
+  await settled(peer);
   const saved = await peer.core.people(({ bookmarks }) => bookmarks.of(profileNamed('Anna').profile));
   return saved.map(({ song, positionMs }) => `${songs.indexOf(song) + 1}:${Math.floor(positionMs / 60_000)}`).sort();
 }

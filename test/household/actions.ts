@@ -8,6 +8,7 @@ import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { OUTAGE_ACTIONS } from './actions/outages.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { REPLACED_DISK_ACTIONS } from './actions/replaced-disks.ts';
 import { REST_ACTIONS } from './actions/rest.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
 import { SLOW_WRITE_ACTIONS } from './actions/slow-writes.ts';
@@ -15,6 +16,7 @@ import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
+import { VISITOR_ACTIONS } from './actions/visitors.ts';
 import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
 import { OFFER_ACTIONS } from './backups/actions/offers.ts';
 import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
@@ -42,6 +44,7 @@ export const SONG_ACTIONS: Actions = {
   ...COMPUTER_ACTIONS,
   ...DEPARTURE_ACTIONS,
   ...FILE_ACTIONS,
+  replaceDisk: REPLACED_DISK_ACTIONS.replaceDisk,
   ...LISTENING_ACTIONS,
   ...RECOVERY_ACTIONS,
   ...STATION_ACTIONS,
@@ -77,13 +80,28 @@ const AROUND_BACKUPS = {
   ...{ addComputer: 0.5, restart: 1, switchOff: 1, switchOn: 2, loseComputer: 1, forget: 1, passDays: 1, passMonth: 1 },
 };
 
+const weighted = (actions: Actions, weights: Readonly<Record<string, number>>): Actions =>
+  Object.fromEntries(Object.entries(weights).map(([name, weight]) => [name, { ...(actions[name] as Action), weight }]));
+
 export const BACKUP_DISK_ACTIONS: Actions = {
-  ...Object.fromEntries(
-    Object.entries(AROUND_BACKUPS).map(([name, weight]) => [name, { ...(SONG_ACTIONS[name] as Action), weight }]),
-  ),
+  ...weighted(SONG_ACTIONS, AROUND_BACKUPS),
   ...PLUGGING_ACTIONS,
   ...CATCHING_UP_ACTIONS,
   ...RESTORE_ACTIONS,
+};
+
+/** What else happens while music disks die and visitors come, and how often. */
+const AROUND_LOSSES = {
+  ...{ addAlbum: 1, deleteSong: 1.5, moveFile: 0.5, retag: 0.5, unplugDisk: 0.5, plugDiskIn: 0.5, verify: 0.3 },
+  ...{ restoreDeleted: 0.5, restoreComputer: 0.5, emptyTrash: 1, like: 0.3, runShortOfSpace: 0.7 },
+  ...{ restart: 1, switchOff: 0.7, switchOn: 1, passDays: 0.5, passMonth: 0.7 },
+};
+
+export const LOSS_ACTIONS: Actions = {
+  ...weighted(SONG_ACTIONS, AROUND_LOSSES),
+  ...weighted(PLUGGING_ACTIONS, { unplugBackupDisk: 0.5, plugBackupDiskIn: 0.5 }),
+  ...REPLACED_DISK_ACTIONS,
+  ...VISITOR_ACTIONS,
 };
 
 const { restart, restartAll, switchOff, switchOn, passMonth } = COMPUTER_ACTIONS;
@@ -126,6 +144,7 @@ export const TRAVEL_ACTIONS: Actions = {
 };
 
 export const ACTIONS: Actions = {
+  ...LOSS_ACTIONS,
   ...BACKUP_DISK_ACTIONS,
   ...DISK_ACTIONS,
   ...SONG_ACTIONS,

@@ -23,11 +23,13 @@ export interface Computer {
   /** The computer whose music folder this one mounts or mirrors, or else its own name. */
   readonly folderOf: string;
   readonly isOnNas: boolean;
+  /** The name of its music folder. */
+  folderName: string;
   /** When it was first in sync with the others after its latest start. */
   syncedAtMs?: number | undefined;
   isClockWrong: boolean;
   isShortOfSpace: boolean;
-  /** The songs whose files went with the computer, or with its previous music disk. */
+  /** The songs whose files went with the computer, or with an earlier music disk, and haven't returned. */
   lostSongs: readonly string[];
 }
 
@@ -163,7 +165,7 @@ export class Model {
 
   addComputer(name: string, network: number, { folderOf = name, isOnNas = false } = {}): void {
     const fresh = { disk: 'plugged', isClockWrong: false, isShortOfSpace: false, lostSongs: [] } as const;
-    this.computers.set(name, { name, network, state: 'on', folderOf, isOnNas, ...fresh });
+    this.computers.set(name, { name, network, state: 'on', folderOf, isOnNas, folderName: 'music', ...fresh });
   }
 
   /** Call this just before a computer goes out of its network's sight. */
@@ -218,6 +220,14 @@ export class Model {
   /** Records that a person or an accident has destroyed bytes, so that the product isn't blamed for it. */
   destroy(isDestroyed: (holding: Holding) => boolean): void {
     this.holdings = this.holdings.filter((holding) => !isDestroyed(holding));
+  }
+
+  /** Records that a computer's music disk is gone. That deletes no song, whatever takes the disk's place. */
+  loseFiles(name: string): void {
+    const files = this.originalsOn(name);
+    const computer = this.computer(name);
+    computer.lostSongs = [...new Set([...computer.lostSongs, ...files.map(({ song }) => song)])];
+    this.destroy((holding) => files.includes(holding));
   }
 
   /** Deleting a file deletes its song, unless another computer of the network or a shared backup has a file of it too. */
@@ -275,10 +285,8 @@ export class Model {
   noticeFiles(holdings: readonly Holding[]): void {
     const originals = holdings.filter(({ kind }) => kind === 'original');
     for (const computer of this.online) {
-      if (!originals.some((holding) => holding.computer === computer.name)) continue;
-      // The recovery guide says that a replaced disk's songs count as deleted once the new disk has music.
-      for (const song of computer.lostSongs) this.deleteFile(computer.name, song);
-      computer.lostSongs = [];
+      const files = originals.filter((holding) => holding.computer === computer.name);
+      computer.lostSongs = computer.lostSongs.filter((song) => !files.some((file) => file.song === song));
     }
     for (const { song, computer } of originals) {
       this.song(song).owners.add(computer);

@@ -21,8 +21,8 @@ export class Places {
   }
 
   musicOf(computer: string): string {
-    const { isOnNas, folderOf } = this.#model.computer(computer);
-    return isOnNas ? join(this.#root, NAS, folderOf, 'music') : join(this.#root, computer, 'music');
+    const { isOnNas, folderOf, folderName } = this.#model.computer(computer);
+    return isOnNas ? join(this.#root, NAS, folderOf, folderName) : join(this.#root, computer, folderName);
   }
 
   folderOf({ name, place, computer, port }: BackupDisk): string {

@@ -1,9 +1,10 @@
-// The kinds of story. Those about songs, disks and backups have one listener, and those about people, privacy and travel
-// have music that hardly changes, which keeps each kind quick and lets its actions meet often.
+// The kinds of story. Those about songs, disks, backups and losses have one listener, and those about people, privacy and
+// travel have music that hardly changes, which keeps each kind quick and lets its actions meet often.
 import {
   type Actions,
   BACKUP_DISK_ACTIONS,
   DISK_ACTIONS,
+  LOSS_ACTIONS,
   PEOPLE_ACTIONS,
   PRIVACY_ACTIONS,
   SONG_ACTIONS,
@@ -54,9 +55,15 @@ const SHARED_BACKUP: Scene = [
   'stopSharingBackup',
   'emptyTrash',
 ];
+const DEAD_DISK: Scene = [
+  ['replaceDisk', 'replaceDiskWithAlbum', 'startWithoutDisk'],
+  ['addAlbum', 'deleteSong', 'emptyTrash', 'restart', 'runShortOfSpace'],
+  'interruptRestore',
+];
+const VISITOR: Scene = ['deleteSong', 'emptyTrashAsVisitor'];
 
 /** Seeds take these in turn. */
-const TOPICS = ['disks', 'travel', 'songs', 'people', 'backups', 'people', 'songs', 'privacy'] as const;
+const TOPICS = ['disks', 'travel', 'songs', 'people', 'backups', 'people', 'losses', 'privacy'] as const;
 type Topic = (typeof TOPICS)[number];
 
 export const PLOTS: Readonly<Record<Topic, Plot>> = {
@@ -181,6 +188,20 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'restoreEveryDisk',
     ],
     rules: ['loss', 'protection', 'privacy'],
+  },
+  losses: {
+    actions: LOSS_ACTIONS,
+    beginnings: [
+      ['addComputer', ...ALBUMS, 'addComputer', 'waitForSpares'],
+      ['addComputer', ...ALBUMS, 'addBackupDisk', 'waitForSpares'],
+      ['addComputer', ...ALBUMS, 'addComputer', 'addBackupDisk', 'waitForSpares'],
+      ['addComputer', ...ALBUMS, 'addComputer', 'addComputer', 'addAlbum', 'waitForSpares'],
+    ],
+    randomSteps: 6,
+    hurryChance: 0.15,
+    scenes: [DEAD_DISK, VISITOR],
+    ending: ['switchOn', 'plugBackupDiskIn', 'passMonth', 'restoreComputer', 'playEverything'],
+    rules: ['loss'],
   },
   privacy: {
     actions: PRIVACY_ACTIONS,

@@ -18,8 +18,8 @@ const FAREWELLS = {
 /** Its backup disks go into the drawer. */
 export function discard({ house, model }: World, computer: string): void {
   for (const disk of model.backupDisks) if (disk.computer === computer && disk.port) house.places.unplug(disk);
-  const lostSongs = [...model.computer(computer).lostSongs, ...model.originalsOn(computer).map(({ song }) => song)];
-  Object.assign(model.computer(computer), { state: 'gone', lostSongs });
+  model.loseFiles(computer);
+  model.computer(computer).state = 'gone';
   model.destroy((holding) => holding.computer === computer);
 }
 

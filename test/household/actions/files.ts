@@ -2,9 +2,8 @@
 import { mkdirSync, renameSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { damage } from '../../fixtures/faults/damage.ts';
-import { action, computersThat, withEach } from '../action.ts';
-import { COPYING_MS, met } from '../checks.ts';
-import { takeAway } from '../drill.ts';
+import { action, computersThat, withEach, type World } from '../action.ts';
+import { COPYING_MS } from '../checks.ts';
 import type { Holding, Model } from '../model.ts';
 
 const ALBUMS = 'Amber Birch Cedar Dune Ember Fjord Glade Harbour Iris Juniper Kelp Lagoon Meadow Nettle'.split(' ');
@@ -26,27 +25,34 @@ export const fileOf = (model: Model, { computer, song }: { computer: string; son
 const sharedCopies = (model: Model): Holding[] =>
   model.holdings.filter((each) => each.kind === 'copy' && each.isIntact && model.isReachable(each, each.computer));
 
+export const unusedAlbums = (model: Model): string[] => ALBUMS.filter((album) => !model.songs.has(`${album} 1`));
+
+export function writeAlbum(
+  { house, model }: World,
+  { computer, album, songs }: { computer: string; album: string; songs: number },
+): void {
+  for (let track = 1; track <= songs; track++) {
+    const title = `${album} ${track}`;
+    const path = join(house.homeOf(computer).music, album, `${title}.wav`);
+    house.disks.write(path, title, { title, album, artist: `The ${album} Band` });
+    model.songs.set(title, { title, album, owners: new Set() });
+  }
+}
+
 export const FILE_ACTIONS = {
   addAlbum: action({
     weight: 6,
-    choices(model) {
-      const unused = ALBUMS.filter((album) => !model.songs.has(`${album} 1`));
-      return withEach(
-        withEach(withMusicDisk(model), 'album', () => unused),
+    choices: (model) =>
+      withEach(
+        withEach(withMusicDisk(model), 'album', () => unusedAlbums(model)),
         'songs',
         () => [1, 2, 3],
-      );
-    },
+      ),
     tell: ({ computer, album, songs }) =>
       `The album ${album}, with ${songs === 1 ? 'one song' : `${songs} songs`}, is added on ${computer}.`,
-    async run({ house, model }, { computer, album, songs }) {
-      for (let track = 1; track <= songs; track++) {
-        const title = `${album} ${track}`;
-        const path = join(house.homeOf(computer).music, album, `${title}.wav`);
-        house.disks.write(path, title, { title, album, artist: `The ${album} Band` });
-        model.songs.set(title, { title, album, owners: new Set() });
-      }
-      await house.rescan(computer);
+    async run(world, choice) {
+      writeAlbum(world, choice);
+      await world.house.rescan(choice.computer);
     },
   }),
 
@@ -173,25 +179,6 @@ export const FILE_ACTIONS = {
       renameSync(unplugged, music);
       model.computer(computer).disk = 'plugged';
       await house.rescan(computer);
-    },
-  }),
-
-  replaceDisk: action({
-    weight: 1,
-    followUps: ['restoreComputer'],
-    choices: (model) => computersThat(model, ({ name }) => model.originalsOn(name).length > 0),
-    tell: ({ computer }) => `${computer} is switched off, gets an empty music disk, and starts again.`,
-    async run(world, { computer }) {
-      const { house, model } = world;
-      const { music, unplugged } = house.homeOf(computer);
-      await takeAway(world, computer, 'stop');
-      for (const folder of [music, unplugged]) rmSync(folder, { recursive: true, force: true });
-      mkdirSync(music);
-      const lostSongs = model.originalsOn(computer).map(({ song }) => song);
-      model.destroy((holding) => holding.computer === computer && holding.kind === 'original');
-      Object.assign(model.computer(computer), { state: 'on', disk: 'plugged', lostSongs });
-      await house.start(computer);
-      await met(world, { isRealTime: true });
     },
   }),
 };

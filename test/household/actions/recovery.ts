@@ -3,8 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { createReadStream, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { RestoreRequest } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
-import type { PeerId, SongId } from '../../../lib/ids.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, copied, stuck, synced } from '../checks.ts';
 import type { Holding, Model } from '../model.ts';
@@ -69,10 +70,13 @@ function lacking({ house }: World, computer: string, songs: readonly string[]): 
 }
 
 /** Restores into the music folder. A damaged file there counts as restored already, and needs a repair instead. */
-function restore(
+export function restore(
   world: World,
   computer: string,
-  { songs, ...source }: { readonly songs: readonly string[]; readonly machine?: PeerId; readonly copyOnly?: true },
+  {
+    songs,
+    ...source
+  }: { readonly songs: readonly string[] } & Pick<RestoreRequest, 'machine' | 'copyOnly' | 'originalNames'>,
 ): Promise<void> {
   const { house, model } = world;
   const expected = songs.filter((song) => !model.originalsOn(computer).some((file) => file.song === song));
@@ -104,8 +108,10 @@ const deletedSongs = (model: Model, computer: string): string[] =>
     !deletion.mayGo && model.isRecent(deletion, computer) && model.canGet(computer, song) ? song : [],
   );
 
-const lostSongs = (model: Model, { on, computer }: { readonly on: string; readonly computer: string }): string[] =>
-  model.playableOn(on).filter((song) => model.computer(computer).lostSongs.includes(song));
+export const lostSongs = (
+  model: Model,
+  { on, computer }: { readonly on: string; readonly computer: string },
+): string[] => model.playableOn(on).filter((song) => model.computer(computer).lostSongs.includes(song));
 
 /** The songs whose owners have all departed, and those whose last copies were left behind in a change of networks. */
 function copyOnlySongs(model: Model, computer: string): string[] {

@@ -71,9 +71,8 @@ export const SHARED_FOLDER_ACTIONS = {
         const { music } = house.homeOf(name);
         rmSync(music, { recursive: true });
         mkdirSync(music);
-        const lostSongs = model.originalsOn(name).map(({ song }) => song);
-        Object.assign(model.computer(name), { state: 'off', lostSongs });
-        model.destroy((holding) => holding.computer === name && holding.kind === 'original');
+        model.loseFiles(name);
+        model.computer(name).state = 'off';
       }
       for (const name of names) await switchOn(world, name);
     },

@@ -119,6 +119,18 @@ t.test('the last copy of a deleted song may make way after a week, unless it is 
   t.equal(lostBytes(model, []).length, 1);
 });
 
+t.test("the last copy of a dead disk's song has to stay for ever, also when the new disk has music", async (t) => {
+  const model = household();
+  model.songs.set('Snow', { title: 'Snow', album: 'Drift', owners: new Set() });
+  model.loseFiles('attic');
+  model.noticeFiles([{ ...original, song: 'Snow' }, copy]);
+  model.day = 31;
+  t.strictSame(lostBytes(model, []), [{ rule: 'loss', text: 'The last copy of "Rain" is gone from hall.' }]);
+  t.strictSame(model.computer('attic').lostSongs, ['Rain']);
+  model.noticeFiles([original, copy]);
+  t.strictSame(model.computer('attic').lostSongs, [], 'it is no longer lost once its file is back');
+});
+
 t.test('emptying the trash may only remove the copies of songs that a person deleted', async (t) => {
   const model = household();
   const backupDisk = newDisk({ name: 'RED', place: 'a USB disk', computer: 'hall' });

@@ -141,6 +141,15 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
   },
 ];
 
+const LOSS_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'deletion-needs-no-evidence',
+    why: "A dead disk's songs count as deleted once the music folder has other files.",
+    revealedBy: ['replaceDiskWithAlbum'],
+    patches: [{ file: 'storage/scanner/folders/evidence.js', find: "'away' : 'lost'", replace: "'away' : 'deleted'" }],
+  },
+];
+
 const PEOPLE_MUTANTS: readonly Mutant[] = [
   {
     name: 'bring-unites-namesakes',
@@ -185,6 +194,7 @@ export const MUTANTS = [
   ...SONG_MUTANTS.map((mutant) => ({ ...mutant, topic: 'songs' as const })),
   ...DISK_MUTANTS.map((mutant) => ({ ...mutant, topic: 'disks' as const })),
   ...BACKUP_MUTANTS.map((mutant) => ({ ...mutant, topic: 'backups' as const })),
+  ...LOSS_MUTANTS.map((mutant) => ({ ...mutant, topic: 'losses' as const })),
   { ...fault('busier-computer-loosens-privacy', ['hidePlaylistApart']), topic: 'privacy' as const },
   ...PEOPLE_MUTANTS.map((mutant) => ({ ...mutant, topic: 'people' as const })),
 ];

@@ -127,4 +127,22 @@ export const REPLACED_DISK_ACTIONS = {
       return `The first run had written ${written} of ${songs.length}.`;
     },
   }),
+
+  trashLostSongs: action({
+    weight: 0.7,
+    followUps: ['restoreDeleted', 'emptyTrashAsVisitor', 'restart'],
+    // An empty folder may only be unplugged, so nothing is asked about it.
+    choices: (model) =>
+      withMusicDisk(model).filter(
+        ({ computer }) => model.computer(computer).lostSongs.length > 0 && model.originalsOn(computer).length > 0,
+      ),
+    tell: ({ computer }) => `${computer} is told to move its lost songs to the trash.`,
+    async run({ house, model }, { computer }) {
+      const client = house.client(computer);
+      for (const { path } of await client.api('GET /api/folders/lost'))
+        await house.time.during(client.api('POST /api/folders/trash-lost', { body: { path } }));
+      for (const song of model.computer(computer).lostSongs) model.deleteFile(computer, song);
+      model.computer(computer).lostSongs = [];
+    },
+  }),
 };

@@ -8,7 +8,7 @@ import { PERMISSION_TESTS } from './slow-tests.mjs';
 /** More failures than this are unlikely to be chance. */
 const RERUNS_MAX = 2;
 /** A simulation that fails only sometimes has found a race in the product. */
-const SIMULATION = /^test\/integration\/(sim\/|project\/household\.ts$)/;
+const SIMULATION = /^test\/integration\/(sim\/|project\/household(-losses)?\.ts$)/;
 
 /**
  * @param {readonly string[]} failures the files and commands that failed in the whole run

@@ -12,12 +12,13 @@ import { unusedAlbums, withMusicDisk, writeAlbum } from './files.ts';
 import { lostSongs, restore } from './recovery.ts';
 
 const NEW_ALBUM_SONGS = 2;
+const EVICTION_MS = 1_000;
 const FOLLOW_UPS = ['interruptRestore', 'restoreComputer', 'addAlbum', 'emptyTrash', 'runShortOfSpace'];
 
 /** If nobody looks until the trash has expired, a song that was taken for deleted is gone, and not only misplaced. */
 const withDays = (choices: readonly { computer: string }[]) => withEach(choices, 'days', () => [0, TRASH_DAYS + 1]);
 
-const daysText = (days: number): string => (days > 0 ? ` Then ${days} days pass.` : '');
+const daysText = (days: number): string => (days > 0 ? ` Then ${days} days pass, and space runs out.` : '');
 
 const withMusic = (model: Model) => withDays(computersThat(model, ({ name }) => model.originalsOn(name).length > 0));
 
@@ -32,12 +33,25 @@ async function loseDisk(world: World, computer: string): Promise<void> {
   world.model.computer(computer).disk = 'plugged';
 }
 
+/** An expired copy stays until its space is needed, so each computer has none for a moment. */
+async function squeezeCaches(world: World): Promise<void> {
+  for (const { name } of world.model.online) {
+    const client = world.house.client(name);
+    const { cacheBytes } = await client.api('GET /api/storage');
+    await client.api('POST /api/storage', { body: { cacheBytes: 0 } });
+    await world.house.time.within(EVICTION_MS, async () => (await client.api('GET /api/storage')).usedBytes === 0);
+    await client.api('POST /api/storage', { body: { cacheBytes } });
+    await synced(world);
+  }
+}
+
 async function carryOn(world: World, { computer, days }: { computer: string; days: number }): Promise<void> {
   await switchOn(world, computer);
   if (days === 0) return;
   await world.house.rescan(computer);
   await synced(world);
   await passDays(world, days);
+  await squeezeCaches(world);
 }
 
 /** Kills a computer while its restore waits to write the later half of the songs. @returns how many it had written */

@@ -30,6 +30,7 @@ t.test('unit, permission and simulation tests are never rerun', async (t) => {
     'test/lab/scenarios/closed-network.ts',
     'test/integration/sim/simulation.ts',
     'test/integration/project/household.ts',
+    'test/integration/project/household-losses.ts',
   ];
   for (const file of files) {
     t.ok(existsSync(file), file);

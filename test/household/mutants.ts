@@ -54,7 +54,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/copies/holders/unreadable-files.js',
-        find: 'await this.#find(new Set(folders))',
+        find: 'await this.#find(unreadable)',
         replace: 'new Map()',
       },
     ],
@@ -110,7 +110,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: 'peer/core/this-computer/local-music.js',
-        find: 'this.foldersInBackups.stillHas(path, cause)',
+        find: 'this.foldersInBackups.stillHas(file.path, cause)',
         replace: 'false',
       },
     ],

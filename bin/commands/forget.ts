@@ -19,8 +19,8 @@ async function stillOnline(client: Client, id: string, name: string): Promise<Pe
   if (id === peer.id) return new PeerError('BAD_USAGE', 'a computer cannot forget itself');
 
   const lockOut = network.open
-    ? `make your house private with '${program} house close'. Away from home, run '${program} house untrust' instead, and forget it again`
-    : `change the join code with '${program} house close --new-key'`;
+    ? `make your house private with: ${program} house close. Away from home, forget it again after you run: ${program} house untrust`
+    : `change the join code with: ${program} house close --new-key`;
   return new PeerError(
     'BAD_USAGE',
     `${name} is still online, and would rejoin. If it is yours, stop spotify-peer on it first. If not, ${lockOut}`,

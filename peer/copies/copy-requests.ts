@@ -68,10 +68,12 @@ export class CopyRequests {
     ]);
   }
 
-  /** Reports this computer's space and queue. `missing` is whether one of its music folders is missing. */
-  async roomFor(asker: PeerId, missing: boolean | undefined): Promise<Room> {
+  /** Reports this computer's space and queue. `folderMissing` is whether one of its music folders is missing. */
+  async roomFor(asker: PeerId, folderMissing: boolean | undefined): Promise<Room> {
     const { self, cache, ownRegisters, replica, machine, machines, copying, otherStores } = this.#options;
     const roomFor = await cache.measureRoom();
+    // Until lost songs are marked as unreadable, the log can't be relied on, just as with a missing folder.
+    const missing = this.#options.hasUnannouncedLosses() || folderMissing;
     const { busy, slots } = copying;
     // Spares give way to any other copy, so no space is set aside for them.
     const jobs = copying.jobs.filter(({ why }) => why !== 'spare');

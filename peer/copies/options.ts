@@ -39,6 +39,8 @@ export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsit
   readonly folderMissing: () => boolean | undefined;
   /** Checks whether a folder is missing now. Undefined if that isn't known yet. */
   readonly lookForFolders: () => Promise<boolean | undefined>;
+  /** The paths of the songs that are missing, although nothing shows that they were deleted. */
+  readonly lostPaths: () => ReadonlySet<string>;
   /** How long to wait for an offline computer to return. Tests shorten it. */
   readonly graceMs?: Millis | undefined;
 }
@@ -60,6 +62,8 @@ export interface CopiesOptions {
   readonly clock: Clock;
   readonly log: Log;
   readonly machine: CopiesMachine;
+  /** Whether songs are lost here that this computer's log doesn't mark as unreadable yet. */
+  readonly hasUnannouncedLosses: () => boolean;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: DepartureOptions['replica'] & Pick<Replica, 'listen' | 'writeForUser'>;
   readonly catalog: Catalog;

@@ -69,6 +69,8 @@ export class UnreadableFiles {
   #away = { folders: keyOfFolders([]), files: new Map<FileId, SongId>() };
   /** The absent paths for which `#away` was worked out. */
   #absent: readonly ReadonlySet<string>[] = [];
+  /** The absent paths that the written registers take into account. */
+  #announcedAbsent: readonly ReadonlySet<string>[] = [];
   /** Files that have gained or lost a path since the last update. */
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
@@ -108,7 +110,14 @@ export class UnreadableFiles {
     this.#task.request();
   }
 
+  /** Whether this computer's log already tells the others not to count on these absent paths. */
+  hasAnnounced(paths: ReadonlySet<string>): boolean {
+    const announced = this.#announcedAbsent;
+    return announced.includes(paths) || [...paths].every((path) => announced.some((absent) => absent.has(path)));
+  }
+
   #announceAgain(): void {
+    this.#announcedAbsent = [];
     this.#announced = undefined;
     this.changed();
   }
@@ -146,6 +155,7 @@ export class UnreadableFiles {
     for (const [key, marks] of groups) truth.set(key, UNREADABLE_GROUP.encode({ marks }));
 
     if (!this.#task.isStopped) await this.#announce(truth);
+    if (!this.#task.isStopped && this.#announced) this.#announcedAbsent = this.#absent;
   }
 
   /** A file is readable as long as one of its paths is. */

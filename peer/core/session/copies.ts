@@ -85,7 +85,14 @@ export function openCopies(context: Context): CopyParts {
   const rollCall: RollCall = new RollCall({ ...context, checkDisks: () => backupDisks.copies.check() });
   neighbours.serve(rollCall.handlers());
 
-  const copies: Copies = openSpareCopies(context, { rollCall, places, otherStores, trash, onSpaceChange });
+  const copies: Copies = openSpareCopies(context, {
+    rollCall,
+    places,
+    otherStores,
+    trash,
+    onSpaceChange,
+    hasUnannouncedLosses: () => !unreadable.hasAnnounced(machine.lostPaths()),
+  });
 
   const backupDisks: BackupDisks = openBackupDisks(context, { copies, places, storedNames, trash });
   backupDisks.on('progress', () => outdatedCopies.resume());
@@ -93,7 +100,7 @@ export function openCopies(context: Context): CopyParts {
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
   neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies, copies }));
 
-  const unreadable = openUnreadableFiles(context);
+  const unreadable: UnreadableFiles = openUnreadableFiles(context);
   const departureCheck = openDepartureCheck(context, copies);
 
   const copiesApi = new CopiesApi({
@@ -181,12 +188,14 @@ function openSpareCopies(
   parts: Pick<CopyParts, 'rollCall' | 'places' | 'trash'> & {
     readonly otherStores: OtherStores;
     readonly onSpaceChange: () => void;
+    readonly hasUnannouncedLosses: () => boolean;
   },
 ): Copies {
   const { cache, catalog, people, neighbours, emit } = context;
-  const { rollCall, places, otherStores, trash, onSpaceChange } = parts;
+  const { rollCall, places, otherStores, trash, onSpaceChange, hasUnannouncedLosses } = parts;
   const copies = new Copies({
     ...context,
+    hasUnannouncedLosses,
     rollCall,
     places,
     cache: cache.chunks,

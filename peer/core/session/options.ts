@@ -60,8 +60,6 @@ export interface MachineMusic extends CopiesMachine {
   readonly roots: () => Promise<readonly string[]>;
   /** The paths of the files that iCloud has replaced with stubs. */
   readonly stubs: () => ReadonlySet<string>;
-  /** The paths of the songs that are missing, although nothing shows that they were deleted. */
-  readonly lostPaths: () => ReadonlySet<string>;
   readonly lostPlaces: () => readonly { readonly path: string }[];
 }
 

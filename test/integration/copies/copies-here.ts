@@ -80,6 +80,7 @@ interface Machine extends OpenReplica<OperationStore> {
   readonly inSync: Set<PeerId>;
   scanning: boolean;
   folderMissing: boolean | undefined;
+  hasUnannouncedLosses?: boolean;
   /** Nobody has looked since. */
   unplugged: boolean;
   /** What went wrong, where that is expected. */
@@ -204,7 +205,9 @@ async function machine(
       folderMissing: () => it.folderMissing,
       firstScan: Promise.resolve(),
       lookForFolders: async () => it.unplugged || it.folderMissing,
+      lostPaths: () => new Set(),
     },
+    hasUnannouncedLosses: () => it.hasUnannouncedLosses === true,
     roles: {
       on: events.on.bind(events),
       call: async () => {
@@ -814,6 +817,9 @@ t.test('who is asked by one that leaves answers for its own log once that is kno
     t.equal(await log(), undefined, 'what it owns it cannot give, or does not know whether it can');
   }
   it.folderMissing = false;
+  it.hasUnannouncedLosses = true;
+  t.equal(await log(), undefined, 'the log still offers its lost songs');
+  it.hasUnannouncedLosses = false;
   t.ok(await log());
   it.unplugged = true;
   const { log: claim, missing } = decodeRoom(await it.ask(ROOM_METHOD, []));

@@ -9,6 +9,7 @@ import { stall } from '../../fixtures/faults/faulty-disk.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { expectFixed, expectNoProblems, expectProblem } from '../../fixtures/problems.ts';
+import { run } from '../../fixtures/command.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 
@@ -80,6 +81,29 @@ t.test('a new album on a new disk never makes the old songs count as deleted', a
   t.strictSame(...(await eventually(() => trashOf(hall), ['Heron', 'Punt', 'Sluice', 'Weir'])));
   t.match(await attic.api.get('folders'), [{ path: music }]);
   t.match(await attic.run('folders', 'remove', '--missing', music), { code: 4, stderr: /no songs are missing/ });
+});
+
+t.test('a computer with lost songs confirms copies, so that the other one can retire', async (t) => {
+  const { music, attic: first, hall, start, replaceDisk } = await house(t);
+  await first.peer.stop();
+  await replaceDisk();
+  await album(music, 'Fen', ['Eel']);
+  const attic = await start();
+  await expectProblem(t, attic, 'lost-songs', { songs: 4 });
+  await expectProblem(t, hall, 'unreadable-folders', { songs: 4 });
+  await settled(attic, hall);
+  t.strictSame((await hall.api.get('safe')).foldersMissing, []);
+
+  const { code, stdout } = await run('retire', '--data', hall.data);
+  t.equal(code, 0);
+  t.match(stdout, /is also on another one, and was verified/);
+  t.notMatch(stdout, /folders remove/);
+
+  await hall.peer.stop();
+  await attic.api.post('storage', { cacheBytes: 0 });
+  t.match(await attic.run('restore', '--copy-only', '--to', music, '--original-names'), { code: 0 });
+  await attic.api.album('Reeds', 2);
+  t.strictSame(...(await eventually(() => lostOn(attic), [])));
 });
 
 for (const mode of [['--computer', 'attic'], ['--copy-only']])

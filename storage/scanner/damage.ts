@@ -3,6 +3,7 @@
 // the song goes on playing from its copies until a person repairs the file or accepts the change.
 import { basename } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
+import type { PayloadId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { chunkHashes, fillsHole, sharesChunk, sharesMostChunks } from '../../lib/music/chunk-hashes.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
@@ -25,7 +26,7 @@ export interface Scan {
   readonly store: Pick<FileStore, 'manifestOf' | 'resembling'>;
 }
 
-type Rescan = Scan & { readonly before: Original };
+type Rescan = Omit<Scan, 'store'> & { readonly before: Original; readonly store: Pick<FileStore, 'manifestOf'> };
 
 /** A file that is written to again within this time may be a download that had stalled. */
 const DOWNLOAD_PAUSE_MS_MAX: Millis = 24 * 3_600_000;
@@ -91,6 +92,34 @@ async function findSource(scan: Scan): Promise<Original | undefined> {
     if ((await verifyOriginal(before, unpaced)) !== 'intact') return before;
   }
   return undefined;
+}
+
+/** A copy that went wrong passes for another version while its source is intact, so it is judged again when that goes.
+ *  @param gone the paths that are about to be forgotten, with that of `source`
+ *  @returns the stored record of each damaged copy, and the record to keep instead */
+export async function damagedCopiesOf(
+  source: Original,
+  gone: ReadonlySet<string>,
+  store: FileStore,
+): Promise<[stored: KnownFile, kept: KnownFile][]> {
+  const { song, payload } = source.description;
+  const sourceManifest = await store.manifestOf(payload);
+  const paths = (await store.resembling(source, sourceManifest))
+    .map(({ path }) => path)
+    .filter((path) => !gone.has(path) && basename(path) === basename(source.path));
+  if (paths.length === 0 || (await store.pathsOfSong(song)).some((path) => !gone.has(path))) return [];
+
+  // The copy's audio is known by now, which must not vouch for it.
+  const sourceOnly = { manifestOf: async (id: PayloadId) => (id === payload ? sourceManifest : null) };
+  const copies: [KnownFile, KnownFile][] = [];
+  for (const after of (await store.getMany([...new Set(paths)])).filter(isOriginal)) {
+    // Similarity goes both ways, and deleting a bad copy must not turn the older file into damage.
+    if (after.ctimeMs <= source.ctimeMs || after.isDamaged || after.lostFrom !== undefined) continue;
+    const manifest = await store.manifestOf(after.description.payload);
+    if (await isDamagedCopy({ before: source, after, manifest, store: sourceOnly }))
+      copies.push([after, asDamaged(source, after)]);
+  }
+  return copies;
 }
 
 /** A file that has kept its name, or the size of a damaged file, is judged as if it had stayed in place. */

@@ -3,6 +3,7 @@
 // so that a later scan finds it again.
 import { dirname, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
+import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { CODE_PAGE_FILES_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
@@ -12,7 +13,7 @@ import { otherArtists } from '../library/names.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
-import { recordToKeep } from './damage.ts';
+import { damagedCopiesOf, recordToKeep } from './damage.ts';
 import type { StoredFile } from './earlier-reading.ts';
 import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
@@ -224,10 +225,29 @@ export class KnownFiles {
     this.#changes.add({ paths: [path], plan });
   }
 
-  /** Gives the history of files that are about to be forgotten to the copies that remain. */
+  /** Gives the history of files that are about to be forgotten to the copies that remain, and their songs to the copies
+   *  that turn out to be damaged. */
   passOnHistory(paths: readonly string[]): void {
     // If the store can't be read, forgetting the files fails too, and reports it.
     this.#changes.addBatches(this.#inheritances(paths)).catch(() => undefined);
+    this.#changes.addBatches(this.#damagedCopies(paths)).catch(() => undefined);
+  }
+
+  async *#damagedCopies(paths: readonly string[]): AsyncGenerator<Planned[]> {
+    const { store } = this.#options;
+    const gone = new Set(paths);
+    for (const folder of groupBy(paths, dirname).values()) {
+      for (const source of (await store.getMany(folder)).filter(isOriginal)) {
+        yield (await damagedCopiesOf(source, gone, store)).map(([stored, file]): Planned => {
+          const { path } = file;
+          const announce = (): Promise<void> => {
+            if (this.index.get(path)) this.#putInIndex(file);
+            return this.#announce(stored, file, null);
+          };
+          return { paths: [path], writes: [{ path, file }], announce };
+        });
+      }
+    }
   }
 
   async *#inheritances(paths: readonly string[]): AsyncGenerator<Planned[]> {

@@ -143,6 +143,49 @@ for (const [how, move] of Object.entries(MOVES)) {
   });
 }
 
+/** Copies `old` to `new`, where each file gets a fault, and scans both. @returns the records of the good files */
+async function copyBadly(music: Library): Promise<Original[]> {
+  const faults = Object.entries({ ...FAULTS, 'new time': (path: string) => writeFileSync(path, spoilt(GOOD)) })
+    .filter(([name]) => name !== 'header')
+    .map(([name, spoil]) => ({ name: `${name}.wav`, spoil, bytes: name === 'new time' ? GOOD : song(noise(name)) }));
+  const good = await music.add(Object.fromEntries(faults.map(({ name, bytes }) => [`old/${name}`, bytes])));
+  music.copy('old', 'new');
+  for (const { name, spoil } of faults) spoil(music.at(`new/${name}`));
+  await music.expect('edited', good, 'new');
+  return good;
+}
+
+t.test("a copy that went wrong is damaged once the song's last good file is deleted", async (t) => {
+  const music = await library(t);
+  const good = await copyBadly(music);
+  music.copy('old', 'spare');
+  await music.scan();
+  music.remove('spare');
+  await music.expect('edited', good, 'new');
+  music.remove('old');
+  await music.expect('damaged', good, 'new');
+  await music.expect('damaged', good, 'new');
+});
+
+t.test('a copy that went wrong is damaged once the good folder is unshared', async (t) => {
+  const music = await library(t);
+  const good = await copyBadly(music);
+  await music.scan(async (scanner) => {
+    await scanner.setFolders([music.at('old'), music.at('new')]);
+    music.announced.clear();
+    await scanner.setFolders([music.at('new')]);
+  });
+  t.strictSame(music.announced, new Set(good.map(({ description }) => description.song)));
+  for (const { path } of good) t.ok((await music.recordOf(join('new', basename(path)))).isDamaged);
+});
+
+t.test('deleting a copy that went wrong leaves the good files intact', async (t) => {
+  const music = await library(t);
+  const good = await copyBadly(music);
+  music.remove('new');
+  await music.expect('intact', good);
+});
+
 t.test('damage stays damage after a retag in every kind of file, until it is accepted', async (t) => {
   const music = await library(t);
   const ogg = (frequency: number, genre: string): Buffer => opus({ seconds: 30, frequency, tags: { ...TAGS, genre } });

@@ -40,15 +40,18 @@ function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): s
 
 const scanningText = (): string => `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
+async function offerLostSongs(client: Client): Promise<void> {
+  for (const { label, songs } of await client.api('GET /api/folders/lost'))
+    print(['', ...lostSongsLines({ path: label, songs, canRestore: true })].join('\n'));
+}
+
 export async function list(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const folders = await client.api('GET /api/folders');
   if (options.json) return print(JSON.stringify(folders));
   const lines = folders.flatMap((folder) => [folderLine(folder), ...unreadableLines(folder)]);
   print(lines.join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
-
-  for (const { label, songs } of await client.api('GET /api/folders/lost'))
-    print(['', ...lostSongsLines({ path: label, songs, canRestore: true })].join('\n'));
+  await offerLostSongs(client);
 }
 
 export async function add(typed: string, options: FolderOptions): Promise<void> {
@@ -86,8 +89,10 @@ export async function remove(typed: string, options: FolderOptions & { readonly 
   const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
   if (removed?.isInBackup)
     return print(`Its songs stay in the backup. To restore them, run: ${program} restore --from DISK --to DIR`);
-  print(`Songs that no other folder has go to the trash, and other computers keep their copies for up to 30 days.`);
+  print(`Songs that no other folder has go to the trash, unless their files are missing.`);
+  print(`Other computers keep copies of the songs in the trash for up to 30 days.`);
   print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
+  await offerLostSongs(client);
 }
 
 export async function rescan(options: FolderOptions): Promise<void> {

@@ -23,7 +23,6 @@ export interface MusicFoldersOptions {
   readonly music: Pick<
     OwnMusic,
     | 'applyIgnoreFiles'
-    | 'confirmRemoval'
     | 'excludedFolders'
     | 'foldersInBackups'
     | 'folderWarnings'
@@ -122,12 +121,10 @@ export class MusicFolders {
     return this.list();
   }
 
-  /** @throws PeerError BAD_USAGE, NOT_FOUND */
+  /** Its missing songs stay lost, because its disk may have died.
+   *  @throws PeerError BAD_USAGE, NOT_FOUND */
   async remove(typed: string): Promise<FolderJson[]> {
     const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
-    const isOnList = (await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath);
-    if (!isOnList && this.#hasLostSongs(realPath)) return this.trashLost(typed).then(() => this.list());
-
     const sharedAbove = await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
       const isListed = (await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath);
@@ -139,16 +136,7 @@ export class MusicFolders {
       return parent;
     });
 
-    const { music } = this.#options;
-    const withdraw = async (): Promise<string | undefined> => {
-      music.confirmRemoval(realPath);
-      await this.rescan();
-      // A look that was already waiting may have used up the confirmation before the folder was off the list.
-      if (this.#hasLostSongs(realPath)) await music.giveUp(realPath);
-      return music.sharedAs(realPath);
-    };
-
-    const link = await unlessStalled(withdraw());
+    const link = await unlessStalled(this.rescan().then(() => this.#options.music.sharedAs(realPath)));
     if (sharedAbove) throw sharedByParent(`${displayPath(path)} is off the list, but is still`, sharedAbove);
     if (link === undefined || link === NO_ANSWER) return this.list();
     throw new PeerError(
@@ -171,10 +159,6 @@ export class MusicFolders {
     await this.#options.music.giveUp(place.path);
     this.#options.onChange();
     return { songs: place.songs };
-  }
-
-  #hasLostSongs(folder: string): boolean {
-    return this.lost().some(({ path }) => path === folder);
   }
 
   async applyIgnoreFiles(): Promise<void> {

@@ -24,7 +24,7 @@ export interface MissingFilesOptions {
 export interface Signs {
   /** The folders in which the watcher has just reported changes. */
   readonly events: ReadonlySet<string>;
-  /** Whether this program removed a file, or a person gave up its folder or the songs of its place. */
+  /** Whether this program removed a file, or a person gave up the songs of its place. */
   readonly isConfirmed: (path: string, place: string) => boolean;
 }
 

@@ -123,7 +123,7 @@ t.test('nested folders and links are never reported as unshared while they are s
   t.match(await run('folders', 'remove', inner), { code: 2, stderr: `still shares it as ${join(extra, 'shortcut')}` });
 });
 
-t.test('the songs of an unplugged disk stay when other folders change, and go when it is removed', async (t) => {
+t.test('the songs of an unplugged disk stay when folders change, until they are given up', async (t) => {
   const folders = await home(t);
   const disk = await folderWith(folders, 'usb', 'On the disk');
   const extra = await folderWith(folders, 'extra', 'Extra');
@@ -140,6 +140,8 @@ t.test('the songs of an unplugged disk stay when other folders change, and go wh
     { path: extra },
   ]);
   await peer.core.folders.remove(link);
+  t.match(peer.core.folders.lost(), [{ path: disk, songs: 1 }]);
+  await peer.core.folders.trashLost(disk);
   await shares(peer, 'Extra');
   t.same(await peer.core.files(), []);
 });

@@ -161,6 +161,21 @@ t.test('starting with another folder keeps the songs of a missing one, until the
   await expectNothingLost(t, attic, hall);
 });
 
+t.test("removing a dead disk's folder keeps its songs, until they are given up", async (t) => {
+  const { music, attic, hall } = await house(t);
+  await rename(music, `${music}.dead`);
+  const { stdout } = await attic.run('folders', 'remove', music);
+  t.match(stdout, /Stopped sharing.*4 songs are missing.*restore --copy-only.*remove --missing/s);
+  await expectProblem(t, attic, 'lost-songs', { songs: 4, canRestore: true });
+
+  t.match(await attic.run('folders', 'remove', music), { code: 4 }, 'a second removal gives nothing up either');
+  await settled(attic, hall);
+  t.strictSame([await lostOn(attic), await trashOf(attic), await trashOf(hall)], [[4], [], []]);
+
+  await attic.run('folders', 'remove', '--missing', music);
+  await expectNothingLost(t, attic, hall, ['Heron', 'Punt', 'Sluice', 'Weir']);
+});
+
 t.test('deleting, moving to a new disk, retagging everything and cleaning up leave no notice', async (t) => {
   const { music, reeds, attic: first, hall, start } = await house(t);
   await first.peer.stop();

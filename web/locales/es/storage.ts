@@ -132,7 +132,7 @@ export const folders: Texts['folders'] = {
   removeOne: (folder) => `Quitar ${folder}`,
   removeTitle: '¿Quitar esta carpeta?',
   removeMore: (folder) =>
-    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en la papelera y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía la papelera.`,
+    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos, salvo que falten sus archivos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en la papelera y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía la papelera.`,
   inBackup: 'Está dentro de un respaldo, que no se actualiza mientras compartas esta carpeta',
   removeInBackup: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,

@@ -124,6 +124,7 @@ t.test('stored-names returns JSON', async (t) => {
   const stored = new StoredNames({
     ...options,
     members,
+    network: { open: false },
     shutdown: { add: ignore },
     cache: { folder: t.testdir() },
   } as never);

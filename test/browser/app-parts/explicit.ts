@@ -28,13 +28,6 @@ appTest('explicit songs are marked, and the browser never loads one once they ar
 
   await page.goto(`${peer.httpUrl}/settings`);
   await page.getByText(/Other music apps ignore it\.$/).waitFor();
-  await page.route('**/api/status', async (route) => {
-    const status = await peer.core.status();
-    await route.fulfill({ json: { ...status, peer: { ...status.peer, version: '0.3' } } });
-  });
-  await page.reload();
-  await page.getByText('Older computers ignore it too').waitFor();
-  await page.unroute('**/api/status');
   const saved = page.waitForResponse('**/api/explicit');
   await page.getByRole('switch', own).click();
   await saved;

@@ -14,7 +14,7 @@ type Page = CodePage | (typeof DOS_PAGES)[number];
 
 export type Decode = (bytes: Uint8Array) => string;
 
-/** What an earlier scan made of the same texts, or of others from the same album. */
+/** The text that an earlier scan stored for the same file, or for others from the same album. */
 export interface EarlierReading {
   readonly text: string;
   /** The `--tag-encoding` of that scan. */

@@ -1,4 +1,4 @@
-// What a queue remembers about people other than its owner: to whose devices it was sent, and whether one of them has
+// A queue's record of people other than its owner: to whose devices it was sent, and whether one of them has
 // moved it. The first decides who may see a private queue, and the second whether it saves its owner's place in a book.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { DeviceId } from '../../lib/ids.ts';
@@ -45,7 +45,7 @@ export function otherPeopleAfter(
 ): Pick<Sounding, 'isMovedByOthers' | 'lentTo'> {
   const { lentTo = [], isMovedByOthers = false } = before?.queue.sounding ?? {};
 
-  // A browser keeps its device id when someone else logs in, so only choosing a device anew lends the queue to its user.
+  // A browser keeps its device id when someone else logs in, so a queue is only lent when a device is chosen again.
   const earlier = before ? devicesOf(before) : [];
   const borrowers = [...(context.borrowers ?? [])].flatMap(([device, person]) =>
     !earlier.includes(device) || lentTo.includes(person) ? person : [],

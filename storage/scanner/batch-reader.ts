@@ -150,7 +150,7 @@ export class BatchReader {
     const seconds = await this.#run(again.map(({ request }) => request));
     for (const [n, { i, first }] of again.entries()) {
       const second = seconds.results[n] as ScanResult;
-      // The first reading stands for a file that has changed since, because it is about to be read anew.
+      // The first reading stands for a file that has changed since, because it is about to be read again.
       if ('error' in second) results[i] = second;
       else if (isAlike(first, second)) results[i] = { ...first, ...second, manifest: first.manifest };
     }

@@ -34,7 +34,7 @@ export function withOffline(gone: ReadonlySet<PeerId>, options: ReportOptions, n
   };
 }
 
-/** Of the holders that count in reports, those that are switched off. */
+/** The holders that count in reports, but are switched off. */
 export const offlineAmong = (holders: readonly PeerId[], { members }: ReportOptions): PeerId[] =>
   holders.filter((peer) => !members.isOnline(peer));
 

@@ -22,7 +22,7 @@ export interface RecordedPlaylist {
   readonly items: Map<string, boolean>;
   /** Two imports that didn't know of each other give an item the same id, but only one's fingerprint survives. */
   readonly itemIds: Set<ItemId>;
-  /** What its export listed. Empty in records of releases up to 0.9. */
+  /** The items that its export listed. Empty in records of releases up to 0.9. */
   readonly listed: Listed[];
 }
 

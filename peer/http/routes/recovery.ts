@@ -39,7 +39,7 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
 
     // A song of an undone upload may also be in the ordinary trash.
     const gone = new Set([...uploaded, ...removed]);
-    // One that another computer keeps is still listed.
+    // An upload that another computer keeps is still listed.
     for (const { id } of await core.hooks.uploadsInTrash.trashed.known()) gone.delete(id);
     return { acknowledged, removed: gone.size };
   },

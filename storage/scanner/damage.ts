@@ -114,12 +114,22 @@ export async function damagedCopiesOf(
   const copies: [KnownFile, KnownFile][] = [];
   for (const after of (await store.getMany([...new Set(paths)])).filter(isOriginal)) {
     // Similarity goes both ways, and deleting a bad copy must not turn the older file into damage.
-    if (after.ctimeMs <= source.ctimeMs || after.isDamaged || after.lostFrom !== undefined) continue;
+    if (!cameLater(after, source) || after.isDamaged || after.lostFrom !== undefined) continue;
     const manifest = await store.manifestOf(after.description.payload);
     if (await isDamagedCopy({ before: source, after, manifest, store: sourceOnly }))
       copies.push([after, asDamaged(source, after)]);
   }
   return copies;
+}
+
+/** Goes by the date added, which a file keeps when it is retagged or moved. A copy can have the same date, because some
+ *  systems copy the creation time or have none. The ctime decides then, unless one of the two has been retagged. */
+function cameLater(file: Original, other: Original): boolean {
+  const laterByMs = file.description.details.addedMs - other.description.details.addedMs;
+  if (laterByMs !== 0) return laterByMs > 0;
+
+  const hasSameTags = Buffer.compare(file.description.prefixHash, other.description.prefixHash) === 0;
+  return hasSameTags && file.ctimeMs > other.ctimeMs;
 }
 
 /** A file that has kept its name, or the size of a damaged file, is judged as if it had stayed in place. */

@@ -1,6 +1,6 @@
 // Damage stays damage after a retag, a move or a copy, and similar audio is not mistaken for it. Every scan follows a
 // restart, with real files and a real store.
-import { cpSync, mkdirSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, renameSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { CHUNK_BYTES, TRASH_KEPT_MS } from '../../../lib/limits.ts';
@@ -9,7 +9,7 @@ import { openDatabase, section } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import type { Original } from '../../../storage/files/verify-original.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
-import { Scanner } from '../../../storage/scanner/scanner.ts';
+import { Scanner, type ScannerOptions } from '../../../storage/scanner/scanner.ts';
 import { opus } from '../../fixtures/audio.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
 import { asfFile } from '../../fixtures/music/tagged-files.ts';
@@ -34,7 +34,7 @@ function wma(album: string, seed: string): Buffer {
   return Buffer.concat([header.fill(0, sizeAt, sizeAt + 8), noise(seed)]);
 }
 
-async function library(t: Test) {
+async function library(t: Test, options: Pick<ScannerOptions, 'dateAdded'> = {}) {
   const folder = temporaryFolder(t);
   const database = await openDatabase(temporaryFolder(t));
   t.teardown(() => database.close());
@@ -53,7 +53,7 @@ async function library(t: Test) {
   async function scan(then?: (scanner: Scanner) => Promise<void>): Promise<void> {
     const announce = ({ description }: KnownFile): void => void announced.add(description?.song);
     const listener = { onFound: announce, onChanged: (_: KnownFile, after: KnownFile) => announce(after), onLost() {} };
-    const scanner = new Scanner({ folders: [folder], files: store(), clock: systemClock, ...listener });
+    const scanner = new Scanner({ folders: [folder], files: store(), clock: systemClock, ...listener, ...options });
     await scanner.start();
     await then?.(scanner);
     await scanner.close();
@@ -184,6 +184,51 @@ t.test('deleting a copy that went wrong leaves the good files intact', async (t)
   const good = await copyBadly(music);
   music.remove('new');
   await music.expect('intact', good);
+});
+
+const RETAGGED = song(SOUND, 'Static, remastered');
+const LATER_CHANGES: Record<string, (music: Library) => void> = {
+  retagged: ({ write }) => write('old/Rain.wav', RETAGGED),
+  'retagged by writing a new file': ({ write, at }) => {
+    write('old/Rain.tmp', RETAGGED);
+    renameSync(at('old/Rain.tmp'), at('old/Rain.wav'));
+  },
+  touched: ({ write }) => write('old/Rain.wav', GOOD),
+  moved: ({ at }) => {
+    mkdirSync(at('old'));
+    renameSync(at('inbox/Rain.wav'), at('old/Rain.wav'));
+  },
+};
+
+for (const [how, change] of Object.entries(LATER_CHANGES)) {
+  for (const [deleted, left, verdict] of [
+    ['new', 'old', 'intact'],
+    ['old', 'new', 'damaged'],
+  ] as const) {
+    t.test(`the ${left} file is ${verdict} if the good one was ${how} after a copy went wrong`, async (t) => {
+      const music = await library(t);
+      await music.add({ [how === 'moved' ? 'inbox/Rain.wav' : 'old/Rain.wav']: GOOD });
+      await music.add({ 'new/Rain.wav': spoilt(GOOD) });
+      change(music);
+      await music.scan();
+      const good = await music.recordOf('old/Rain.wav');
+      music.remove(deleted);
+      await music.expect(verdict, [good], left);
+    });
+  }
+}
+
+t.test('a copy with the creation time of its source is damaged, but a retagged source is not', async (t) => {
+  const music = await library(t, { dateAdded: async () => Date.UTC(2020, 0) });
+  const good = await copyBadly(music);
+  music.remove('old');
+  await music.expect('damaged', good, 'new');
+
+  await music.add({ 'old/Hail.wav': song(noise('hail')) });
+  await music.add({ 'new/Hail.wav': song(spoilt(noise('hail'))) });
+  const retagged = await music.add({ 'old/Hail.wav': song(noise('hail'), 'Static, remastered') });
+  music.remove('new/Hail.wav');
+  await music.expect('intact', retagged);
 });
 
 t.test('damage stays damage after a retag in every kind of file, until it is accepted', async (t) => {

@@ -23,7 +23,7 @@ export interface KnownFile {
   readonly readAs: string;
   /** The reason why it is not a song, such as 'is empty'. */
   readonly problem: string | null;
-  /** Its disk's mount point below the music folder; empty for the folder's own disk. See `Place.disk`. */
+  /** The mount or link that it is in, below the music folder; empty if there is none. See `Place.disk`. */
   readonly disk: string;
   /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
   readonly sheetStamp?: number | undefined;

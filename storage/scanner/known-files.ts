@@ -225,6 +225,15 @@ export class KnownFiles {
     this.#changes.add({ paths: [path], plan });
   }
 
+  /** Records the mount or link that a file is in, without reading the file again. */
+  setDisk({ path, disk }: SeenFile): void {
+    const stamp = this.index.get(path);
+    if (stamp) this.index.set(path, { ...stamp, disk });
+    const plan = (now: KnownFile | undefined): Plan =>
+      now ? { writes: [{ path, file: { ...now, disk } }] } : NO_CHANGE;
+    this.#changes.add({ paths: [path], plan });
+  }
+
   /** Gives the history of files that are about to be forgotten to the copies that remain, and their songs to the copies
    *  that turn out to be damaged. */
   passOnHistory(paths: readonly string[]): void {

@@ -45,11 +45,11 @@ export const isUnchanged = (known: Pick<Stamp, 'sizeBytes' | 'mtimeMs' | 'ctimeM
   known !== undefined && isAlike(known, seen) && !Number.isNaN(known.ctimeMs) && (known.ctimeMs === seen.ctimeMs || seen.ctimeMs === seen.mtimeMs);
 
 /**
- * Whether a file is on a disk that was not recorded with it. Its tags are then read again, which records the disk. A disk that
- * does not show is no news, because some servers are mounted only while they are used.
+ * Whether a file is in another mount or link than was recorded with it. A mount that does not show is no news, because some
+ * servers are mounted only while they are used.
  */
 export const isOnNewDisk = (known: Pick<Stamp, 'disk'> | undefined, seen: Pick<SeenFile, 'disk'>): boolean =>
-  seen.disk !== '' && seen.disk !== known?.disk;
+  seen.disk !== known?.disk && (seen.disk !== '' || known?.disk.endsWith(sep) === true);
 
 /** Whether the cue sheets beside a song have changed since it was read. */
 export const hasOtherSheets = (known: Stamp | undefined, seen: Pick<SeenFile, 'sheetStamp'>): boolean =>
@@ -164,7 +164,7 @@ export class FileIndex {
     return this.#folders.covers(folder);
   }
 
-  /** Disks below the music folders that hold known files, as `KnownFile.disk` names them. */
+  /** Mounts and links below the music folders that hold known files, as `KnownFile.disk` names them. */
   disks(): string[] {
     return this.#disks.filter(({ disk, files }) => disk !== '' && files > 0).map(({ disk }) => disk);
   }

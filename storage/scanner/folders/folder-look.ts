@@ -34,6 +34,8 @@ export interface Findings {
   readonly present: ReadonlyMap<string, SeenFile>;
   /** New, or different from what is known. */
   readonly changed: readonly SeenFile[];
+  /** Unchanged, but in a mount or link that wasn't recorded with them. */
+  readonly onNewDisks: readonly SeenFile[];
   /** Known, under another path. */
   readonly renamed: readonly Renamed[];
   /** Known, and no more there. */
@@ -79,15 +81,18 @@ export const ONLINE_ONLY = 'is stored only in the cloud';
 export { isBelow, isWithin };
 
 /** The music folders, and the disks with known files that are mounted or linked inside them. */
-export function placesOf({ roots, index }: Pick<FolderLookOptions, 'roots' | 'index'>): string[] {
-  const disks = index.disks().map((disk) => resolve(disk));
+export function placesOf({ roots, index, folders }: Pick<FolderLookOptions, 'roots' | 'index' | 'folders'>): string[] {
+  // A link can't be unplugged by itself if it stays on its disk, or if it was removed and its songs are lost.
+  const mayBeUnplugged = (link: string): boolean =>
+    folders.get(link) ? !folders.isOnDeviceOfParent(link) : !index.lost.counts.has(link);
+  const disks = index.disks().filter((disk) => !disk.endsWith(sep) || mayBeUnplugged(resolve(disk))).map((disk) => resolve(disk));
   return [...new Set([...roots, ...disks.filter((disk) => roots.some((root) => isBelow(disk, root)))])];
 }
 
-/** The disk of a folder's files. A folder on another device than the one around it is where a disk is mounted. */
+/** The mount or link that a folder's files are in. A folder on another device than the one around it is where a disk is mounted. */
 function diskOf(folder: SeenFolder, parent: Place): string {
-  if (deviceOf(folder.identity) === deviceOf(parent.identity)) return parent.disk;
-  return folder.link ? folder.path + sep : folder.path;
+  if (folder.link) return folder.path + sep;
+  return deviceOf(folder.identity) === deviceOf(parent.identity) ? parent.disk : folder.path;
 }
 
 const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): boolean =>
@@ -257,7 +262,7 @@ export class FolderLook {
       if (disk === folder.path) this.#options.gates?.add(disk);
       // A disk has to be seen connected once for its pulling to be recognised.
       if (disk !== place.disk && !this.#folders.get(folder.path)) await this.#probe(folder.path);
-      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isLink: folder.link, isTreeTop: folder.link || disk !== place.disk });
+      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isLink: folder.link, isTreeTop: disk !== place.disk });
     }
   }
 
@@ -418,7 +423,7 @@ export class FolderLook {
     this.#folders.refused = this.#refused;
   }
 
-  #compareFiles(guestFiles: GuestFiles | undefined): Pick<Findings, 'changed' | 'renamed' | 'missing'> {
+  #compareFiles(guestFiles: GuestFiles | undefined): Pick<Findings, 'changed' | 'onNewDisks' | 'renamed' | 'missing'> {
     const { index } = this.#options;
     const gone = (this.#isFull ? index.folders() : [...new Set([...this.#listed, ...index.folders([...this.#lost])])])
       .filter((folder) => this.#isGone(folder) || (this.#listed.has(folder) && !isWithin(folder, this.#unreadable)))
@@ -428,20 +433,24 @@ export class FolderLook {
     const isOffDisk = (disk: string): boolean => this.#missing.has(disk) || this.#folders.isEmpty(disk) || !this.#folders.get(disk);
     const missingDisks = index.disks().filter((disk) => !disk.endsWith(sep) && isOffDisk(disk));
     const changed: SeenFile[] = [];
+    const onNewDisks: SeenFile[] = [];
     const moved: Renamed[] = [];
     for (const file of this.#files.values()) {
       const known = index.get(file.path);
       const hasOtherGuests =
         known?.guestStamp !== undefined && known.guestStamp !== (guestFiles?.stamp ?? NO_COMPANIONS);
       const hasOtherSidecars = hasOtherSheets(known, file) || hasOtherCompanions(known, file) || hasOtherGuests;
-      if (isUnchanged(known, file) && !isOnNewDisk(known, file) && !hasOtherSidecars) continue;
+      if (isUnchanged(known, file) && !hasOtherSidecars) {
+        if (isOnNewDisk(known, file)) onNewDisks.push(file);
+        continue;
+      }
       const from = known === undefined ? this.#findOn(missingDisks, file) : undefined;
       if (from === undefined) changed.push(file);
       else moved.push({ from, file });
       if (from !== undefined) absent.delete(from);
     }
     const found = index.matchRenames(changed, [...absent]);
-    return { changed: found.changed, missing: found.gone, renamed: [...moved, ...found.renamed] };
+    return { changed: found.changed, onNewDisks, missing: found.gone, renamed: [...moved, ...found.renamed] };
   }
 
   /**

@@ -145,7 +145,7 @@ export class FolderTree {
   places(): string[] {
     const refused = [...this.#folders.refused.keys()].slice(0, REFUSED_FOLDERS_CHECKED_MAX);
     const away = this.#missingFiles.away.map(({ path }) => path);
-    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys(), ...away, ...refused])];
+    return [...new Set([...this.#disks(), ...this.#folders.missing.keys(), ...away, ...refused])];
   }
 
   /** Whether a place may have gone or returned since the last look. A readable one isn't listed, so its disk can stay asleep. */
@@ -168,13 +168,17 @@ export class FolderTree {
    */
   async isRootMissing(onDifferent?: (place: string) => void): Promise<boolean | undefined> {
     const answers = await Promise.all(
-      placesOf(this.#options).map(async (place) => {
+      this.#disks().map(async (place) => {
         const isMissing = await this.#isMissing(place).catch(() => true);
         if (isMissing !== false) onDifferent?.(place);
         return isMissing;
       }),
     );
     return answers.includes(true) || (answers.includes(undefined) ? undefined : false);
+  }
+
+  #disks(): string[] {
+    return placesOf({ ...this.#options, folders: this.#folders });
   }
 
   async #whyUnreadable(folder: string): Promise<string | undefined> {

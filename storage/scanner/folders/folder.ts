@@ -73,8 +73,8 @@ export interface Place {
   /** Device and inode: the same under every path that leads to it. */
   readonly identity: string;
   /**
-   * The folder where the disk of its files is mounted, if that is below the music folder; else ''. A link to another disk counts
-   * as such a folder, and ends with a slash.
+   * The folder where the disk of its files is mounted, if that is below the music folder; else ''. Every link to a folder counts
+   * as such a folder, even within one disk, and ends with a slash.
    */
   readonly disk: string;
 }

@@ -61,13 +61,25 @@ export class KnownFolders {
     if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     if (guestFiles?.length) this.#guestFiles.set(place.path, guestFiles);
 
-    const elsewhere = files.filter(({ disk, device }) => disk !== '' || String(device) !== deviceOf(place.identity));
+    const homeDevice = deviceOf(this.#musicFolderOf(place).identity);
+    const elsewhere = files.filter(({ device }) => String(device) !== homeDevice);
     if (elsewhere.length > 0)
       this.#filesOnOtherDisks.set(place.path, new Map(elsewhere.map(({ device, path }) => [device, path])));
 
     // Another path to an excluded folder may be shared.
     if (isExcluded) this.#excluded.add(place.path);
     else this.#owners.set(place.identity, place.path);
+  }
+
+  #musicFolderOf(place: Place): Place {
+    const parent = this.#places.get(dirname(place.path));
+    return parent && parent !== place ? this.#musicFolderOf(parent) : place;
+  }
+
+  isOnDeviceOfParent(path: string): boolean {
+    const folder = this.#places.get(path);
+    const parent = this.#places.get(dirname(path));
+    return folder !== undefined && parent !== undefined && deviceOf(folder.identity) === deviceOf(parent.identity);
   }
 
   isExcluded(path: string): boolean {

@@ -32,7 +32,7 @@ function house(t: Test) {
     t.teardown(() => scanner.close());
     return scanner;
   };
-  return { top, nas, usb, lost, open };
+  return { top, nas, usb, files, lost, open };
 }
 
 const missing = (scanner: Scanner) => scanner.folderProblems.map(({ path }) => basename(path));
@@ -107,6 +107,32 @@ async function startWhileHanging(t: Test, hung: string) {
 
 t.test('a linked music folder loses nothing if its share hangs at the start', (t) => startWhileHanging(t, 'nas'));
 t.test('a linked music folder loses nothing if the link hangs at the start', (t) => startWhileHanging(t, 'link'));
+
+t.test('a link that was stored as an ordinary folder becomes a place, without its songs being read', async (t) => {
+  const { nas, usb, files, lost, open } = house(t);
+  const link = join(nas, 'link');
+  const path = join(link, '3.flac');
+  const scan = async (): Promise<Scanner> => {
+    const scanner = open([nas]);
+    await scanner.start();
+    await scanner.settled();
+    t.equal(gateOf(link), gateOf(nas), 'it has no gate of its own');
+    await scanner.close();
+    return scanner;
+  };
+  symlinkSync(usb, link, 'junction');
+  await scan();
+
+  // Reading the file again would put its real inode back.
+  const stored = { ...files.files.get(path)!, inode: 1 };
+  files.files.set(path, { ...stored, disk: '' });
+  await scan();
+  t.strictSame(files.files.get(path), stored);
+
+  renameSync(usb, `${usb}.dead`);
+  rmSync(link);
+  t.strictSame([[...(await scan()).lostPaths], lost], [[path], []]);
+});
 
 t.test('closing does not wait for a hung folder', async (t) => {
   const { nas, open } = house(t);

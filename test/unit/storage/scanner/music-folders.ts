@@ -78,10 +78,11 @@ class Music {
       this.index.set(file.path, { ...this.index.get(from)!, disk: file.disk, lostFrom: undefined });
       this.index.delete(from);
     }
-    for (const file of look.changed) this.index.set(file.path, { ...file, song: true });
+    for (const file of [...look.changed, ...look.onNewDisks]) this.index.set(file.path, { ...file, song: true });
     const short = (path: string): string => path.slice(this.folder.length + 1).replaceAll(sep, '/');
     return [
       ...look.changed.map(({ path }) => `changed ${short(path)}`).sort(),
+      ...look.onNewDisks.map(({ path }) => `placed ${short(path)}`).sort(),
       ...look.renamed.map(({ from, file }) => `renamed ${short(from)} to ${short(file.path)}`),
       ...look.gone.map((path) => `gone ${short(path)}`).sort(),
       ...[...look.lost.keys()].map((path) => `lost ${short(path)}`).sort(),
@@ -103,6 +104,11 @@ class Music {
 
   isRootMissing(): Promise<boolean | undefined> {
     return this.#tree.isRootMissing();
+  }
+
+  /** What counts as another disk: the places that are polled, and the files that stand for their disks. */
+  get otherDisks(): string[] {
+    return [...this.#tree.places().filter((place) => place !== this.folder), ...this.#tree.filesOnOtherDisks];
   }
 
   #newTree(): FolderTree {
@@ -376,7 +382,7 @@ t.test('a song that was recorded without its disk is recorded again, once', asyn
   const music = new Music(t, 'nas/a.mp3', 'b.mp3');
   await music.look();
   music.disk = mountedAt(music.at('nas'));
-  t.strictSame(await music.look(), ['changed nas/a.mp3']);
+  t.strictSame(await music.look(), ['placed nas/a.mp3']);
   music.disk = () => ({});
   t.strictSame(await music.look(), [], 'a server that is mounted when it is used does not always show its disk');
 });
@@ -437,6 +443,42 @@ t.test('a linked folder is judged apart from the folder around it', async (t) =>
   music.add('../usb/new.mp3');
   music.restart();
   t.strictSame(await music.look(), ['changed link/new.mp3', 'gone old.mp3', 'lost link/a.mp3']);
+});
+
+for (const [what, files, expected] of [
+  ['removed', undefined, ['lost link/a.mp3']],
+  ['replaced by an empty folder', [], ['missing: link is on a disk that is missing; its songs are kept']],
+  ['replaced by a folder with another song', ['link/new.mp3'], ['changed link/new.mp3', 'lost link/a.mp3']],
+] as const)
+  t.test(`a link within one disk keeps its songs if it is ${what} between two runs`, async (t) => {
+    const music = new Music(t, 'local.mp3', '../other/a.mp3');
+    symlinkSync(music.beside('other'), music.at('link'), 'junction');
+    await music.look();
+    t.strictSame(music.otherDisks, []);
+
+    rmSync(music.at('link'));
+    if (files) mkdirSync(music.at('link'));
+    music.add(...(files ?? []));
+    music.restart();
+    t.strictSame(await music.look(), expected);
+    music.restart();
+    await music.look();
+    t.ok(music.songs.includes('link/a.mp3'));
+    if (!files) t.strictSame([music.otherDisks, await music.isRootMissing()], [[], false]);
+  });
+
+t.test('a folder that has taken the place of its link is judged with the folder around it', async (t) => {
+  const music = new Music(t, 'local.mp3', '../other/a.mp3');
+  symlinkSync(music.beside('other'), music.at('link'), 'junction');
+  await music.look();
+  rmSync(music.at('link'));
+  renameSync(music.beside('other'), music.at('link'));
+  music.restart();
+  t.strictSame(await music.look(), ['placed link/a.mp3']);
+
+  rmSync(music.at('link'), { recursive: true });
+  music.restart();
+  t.strictSame(await music.look(), ['gone link/a.mp3']);
 });
 
 t.test('a disk that is swapped while it is watched loses its songs, whatever happens on the new one', async (t) => {

@@ -10,6 +10,7 @@ import { pathText, type SongPath, songPathOf } from './file-names.ts';
 import { NamedFolder } from './named-folder.ts';
 import { needsDiscFolder, type NumberedDisc, numberedPathOf, unorderedSongs } from './numbered-names.ts';
 import { shownName } from './outcome.ts';
+import type { PartialNotes } from './partial-notes.ts';
 import { Problems } from './problems.ts';
 import { type CountedFile, type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
 import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
@@ -30,6 +31,7 @@ export interface LibraryRestoreOptions {
   /** Only if stored names are used. Resolves to undefined if the computers that have the names don't answer. */
   readonly destinationsOf?: ((source: Source) => Promise<readonly Destination[] | undefined>) | undefined;
   readonly nameOf: (peer: PeerId) => string;
+  readonly notes: PartialNotes;
 }
 
 /** A file whose source and path have been chosen. */
@@ -65,8 +67,9 @@ export class LibraryRestore implements RestoreSource {
   }
 
   #target(root: string): NamedFolder {
-    const followsLinks = !this.#options.destinationsOf;
-    const target = this.#targets.get(root) ?? new NamedFolder(root, this.problems, { followsLinks });
+    const { destinationsOf, notes } = this.#options;
+    const followsLinks = !destinationsOf;
+    const target = this.#targets.get(root) ?? new NamedFolder(root, this.problems, { followsLinks, notes });
     this.#targets.set(root, target);
     return target;
   }

@@ -13,6 +13,7 @@ import { entriesOf } from '../../storage/gate/entries.ts';
 import { lstat, mkdir, stat } from '../../storage/gate/fs.ts';
 import { isAudioName } from '../../storage/scanner/folders/folder.ts';
 import { isWindowsName, portablePath, safeName, type SongPath } from './file-names.ts';
+import type { PartialNotes } from './partial-notes.ts';
 import type { Problems } from './problems.ts';
 import type { Sidecar } from './sidecars.ts';
 import { type Contents, hasContentsOf, type Place, removePartial, sizeAt, writeNewFile } from './target-folder.ts';
@@ -47,6 +48,7 @@ interface FolderOptions {
   readonly forbidden?: string;
   /** Only paths from tags may lead through linked folders. */
   readonly followsLinks?: boolean;
+  readonly notes?: PartialNotes;
 }
 
 interface Numbering {
@@ -132,8 +134,15 @@ export class NamedFolder {
   ): Promise<Place | undefined> {
     const writing = this.#at(wanted, async (stem, extension) => {
       const place = await this.#choose(stem, extension, file, { isNumbered: from.isNumbered });
-      const whenWritten = async (): Promise<void> => from.whenWritten?.(place.path);
-      if (!place.exists) await writeNewFile(join(this.#root, place.path), from.open(), from.changedMs, whenWritten);
+      if (place.exists) return place;
+
+      const path = join(this.#root, place.path);
+      const { notes } = this.#options;
+      await writeNewFile(path, from.open(), from.changedMs, async () => {
+        await from.whenWritten?.(place.path);
+        await notes?.add(path);
+      });
+      await notes?.remove(path);
       return place;
     });
     return this.#attempt(wanted, writing);

@@ -25,6 +25,7 @@ import { counted, LibraryRestore, type LibraryRestoreOptions } from './library-r
 import { Nesting } from './nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
+import type { PartialNotes } from './partial-notes.ts';
 import { checkPutBack, ownFilesIn } from './put-back-check.ts';
 import { type CountedFile, RestoreJob, type RestoreSource, totalsOf } from './restore-job.ts';
 import {
@@ -62,6 +63,7 @@ export interface RestoreOptions {
   readonly leftBehind: (library: Library) => readonly StoredFile[];
   readonly files: Pick<FileStore, 'pathsOfFile'>;
   readonly nameOf: (peer: PeerId) => string;
+  readonly notes: PartialNotes;
   /** Called when a restore into a music folder has ended. */
   readonly rescan: () => void;
   /** Resolves when the library knows the songs in this computer's music folders. */
@@ -98,6 +100,7 @@ export class Restore {
   /** @throws PeerError BAD_USAGE, BUSY, NOT_FOUND */
   async start(request: RestoreRequest): Promise<RestoreJson> {
     checkRequest(request);
+    await this.#options.notes.tidy();
     const { from, to } = request;
     if (from !== undefined && to !== undefined)
       return this.#begin(await this.#openDisk({ ...request, from, to })).progress;
@@ -149,6 +152,7 @@ export class Restore {
   async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
     if (songs.length === 0) return async () => done(0, 0);
     if (this.latest?.state === 'running') throw new Obstacle('busy');
+    await this.#options.notes.tidy();
 
     const { catalog, trash } = await this.#options.session();
     await catalog.complete();

@@ -21,6 +21,7 @@ import { libraryOfCache, rememberRestored } from './restored-libraries.ts';
 import { noteRestore } from './notes.ts';
 import { earlierVersions } from './versions.ts';
 import { NamedFolder } from '../named-folder.ts';
+import { PartialNotes } from '../partial-notes.ts';
 import { Problems } from '../problems.ts';
 import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from '../restore-job.ts';
 import { sidecarsBeside } from '../sidecars.ts';
@@ -145,7 +146,7 @@ export class DiskRestore implements RestoreSource {
     this.#plan = plan;
     this.#dataFolder = data;
     this.#need = need;
-    this.#target = new NamedFolder(plan.root, this.problems, { forbidden: plan.disk });
+    this.#target = new NamedFolder(plan.root, this.problems, { forbidden: plan.disk, notes: new PartialNotes(data) });
     this.summary = { to: plan.to, shared: plan.isShared, songs: 0, bytes: 0, unverified: 0 };
     this.folders = [plan.from, ...plan.house.folders, plan.root];
   }

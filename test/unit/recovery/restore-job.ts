@@ -81,6 +81,21 @@ t.test('partial files beside complete ones are removed', async (t) => {
   t.strictSame(await restored(), { '1.mp3': 'one', '1.lrc': 'words', 'download.part': 'mine' });
 });
 
+t.test('a partial file is also removed if the next restore leaves its song out', async (t) => {
+  const { to, stored, add, restore, restored } = await leftCopies(t);
+  await add('1.mp3', 'one');
+  // The restore stops after the song has got its name, and a kill would leave its partial file.
+  const failure = failWith('EIO', join(to, '1.mp3'), ['open']);
+  await restore({ originalNames: true });
+  failure.resume();
+  await put(join(to, `.spotify-peer-${contentId('name', '1.mp3').slice(0, 16)}.part`), 'one');
+
+  stored.pop();
+  await add('2.mp3', 'two');
+  await restore({ originalNames: true });
+  t.strictSame(await restored(), { '1.mp3': 'one', '2.mp3': 'two' });
+});
+
 t.test('a deleted song that the disk drops meanwhile is not called damaged', async (t) => {
   const { from, to, data, backup } = await writtenDisk(t);
   const { root, song } = await backup();

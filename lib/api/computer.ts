@@ -50,7 +50,10 @@ const FoldersSchema = array(
 );
 export type FolderJson = Infer<typeof FoldersSchema>[number];
 
-const LostSongsSchema = object({ path, label, songs: count });
+const LostSongsSchema = object(
+  { path, label, songs: count },
+  { musicFolder: { ...path, description: 'The music folder that they were in, if it is still shared' } },
+);
 export type LostSongsJson = Infer<typeof LostSongsSchema>;
 
 const PlaceSchema = object({ kind: oneOf(['music', 'downloads', 'home', 'disk']), path, name: text });

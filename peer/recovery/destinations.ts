@@ -28,9 +28,11 @@ export function withPaths(name: FileName, change: (path: string) => string): Fil
   };
 }
 
-/** Each of a computer's several music folders becomes a subfolder. */
-export function destinationsIn(root: string, names: readonly FileName[]): Destination[] {
-  const byPath = new Map(names.map(withFolder).map((name) => [name.path, name]));
+/** Each of a computer's several music folders becomes a subfolder, except for `root` itself. */
+export function destinationsIn(root: string, names: readonly FileName[], realRoot: string): Destination[] {
+  const folderId = folderIdOf(realRoot);
+  const placed = names.map((name) => (name.folderId === folderId ? name : withFolder(name)));
+  const byPath = new Map(placed.map((name) => [name.path, name]));
   return names.length === 0 ? [{ root }] : [...byPath.values()].map((name) => ({ root, name }));
 }
 

@@ -15,6 +15,7 @@ import { cannotWrite } from '../../storage/disks/disk-error.ts';
 import { isReachable } from '../../storage/files/durable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { statfs } from '../../storage/gate/fs.ts';
+import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
@@ -196,6 +197,7 @@ export class Restore {
     { originalNames, machine = this.#options.self() }: RestoreRequest,
   ): Promise<Target> {
     const to = await writableFolder(typed);
+    const realPath = (await lookUpRealPath(to)) ?? to;
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
       const names = await this.#namesOf(source);
       if (!names) return undefined;
@@ -203,7 +205,7 @@ export class Restore {
       // Only one computer's names are used: the chosen computer's if it has any, and otherwise the first one's.
       const owner = names.some(({ computer }) => computer === machine) ? machine : names[0]?.computer;
       const ownersNames = names.filter(({ computer }) => computer === owner);
-      return destinationsIn(to, ownersNames);
+      return destinationsIn(to, ownersNames, realPath);
     };
 
     return {

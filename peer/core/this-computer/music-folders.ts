@@ -30,6 +30,7 @@ export interface MusicFoldersOptions {
     | 'heldSongs'
     | 'lostPlaces'
     | 'reportScan'
+    | 'roots'
     | 'setFolders'
     | 'sharedAs'
   >;
@@ -146,14 +147,19 @@ export class MusicFolders {
     );
   }
 
-  lost(): LostSongsJson[] {
-    return this.#options.music.lostPlaces().map(({ path, songs }) => ({ path, label: displayPath(path), songs }));
+  async lost(): Promise<LostSongsJson[]> {
+    const { music } = this.#options;
+    const roots = await music.roots();
+    return music.lostPlaces().map(({ path, songs }) => {
+      const musicFolder = roots.find((root) => root === path || isBelow(path, root));
+      return { path, label: displayPath(path), songs, ...(musicFolder && { musicFolder }) };
+    });
   }
 
   /** Moves a folder's lost songs to the trash. The folder stays shared. */
   async trashLost(typed: string): Promise<{ songs: number }> {
     const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
-    const place = this.lost().find((one) => one.path === path || one.path === realPath);
+    const place = (await this.lost()).find((one) => one.path === path || one.path === realPath);
     if (!place) return { songs: 0 };
 
     await this.#options.music.giveUp(place.path);

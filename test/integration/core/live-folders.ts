@@ -140,7 +140,7 @@ t.test('the songs of an unplugged disk stay when folders change, until they are 
     { path: extra },
   ]);
   await peer.core.folders.remove(link);
-  t.match(peer.core.folders.lost(), [{ path: disk, songs: 1 }]);
+  t.match(await peer.core.folders.lost(), [{ path: disk, songs: 1 }]);
   await peer.core.folders.trashLost(disk);
   await shares(peer, 'Extra');
   t.same(await peer.core.files(), []);

@@ -43,11 +43,12 @@ function RestoreSheet({ name, hint, start, ...target }: FolderQuestion): VNode {
 
 export const askForFolder = (question: FolderQuestion): void => openSheet(<RestoreSheet {...question} />);
 
-export const askWhereToRestore = (name: string, selection: TargetProps['selection']): void =>
+export const askWhereToRestore = (name: string, selection: TargetProps['selection'], folder?: string): void =>
   askForFolder({
     name,
     selection,
-    hint: words.folderMore,
+    folder: folder ?? null,
+    hint: selection.originalNames ? words.originalNamesMore : words.folderMore,
     start: async (to) => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } })),
   });
 

@@ -7,7 +7,6 @@ import { useQueryHere } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
 import { askWhereToRestore } from '../restore/restore.tsx';
 
 const moveToTrash = ({ path, label }: LostSongsJson): void =>
@@ -25,7 +24,8 @@ export function LostSongs(): VNode | null {
   if (places.length === 0 || status.value?.catalog.scanning) return null;
 
   const restorable = status.value?.copyOnly?.songs ?? 0;
-  const restore = (): void => askWhereToRestore(common.songs(restorable), { copyOnly: true, originalNames: true });
+  const restore = ({ musicFolder }: LostSongsJson): void =>
+    askWhereToRestore(words.allCopyOnly, { copyOnly: true, originalNames: true }, musicFolder);
   return (
     <ul class="folder-list">
       {places.map((place) => (
@@ -37,7 +37,7 @@ export function LostSongs(): VNode | null {
           </span>
           <span class="line wrap">
             {restorable > 0 && (
-              <Button class="main" onClick={restore}>
+              <Button class="main" onClick={() => restore(place)}>
                 {words.restoreLost}
               </Button>
             )}

@@ -18,3 +18,9 @@ export function lostSongsLines({ songs, canRestore, path }: LostSongs): string[]
     `If you deleted it, move it to the trash with: ${program} folders remove --missing DIR`,
   ];
 }
+
+/** Only their own computer can restore the songs to their folder, or give them up. */
+export const lostElsewhereLines = (songs: number, computer: string): string[] => [
+  `${plural(songs, 'song is', 'songs are')} missing from ${printable(computer)}`,
+  `To restore the music or move it to the trash, run this on that computer: ${program} folders`,
+];

@@ -37,21 +37,24 @@ function* fileProblems({ peer, members, catalog, copies, copyOnly, verification 
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
 
   // Until the scan has ended, missing songs may turn up in another folder.
-  const { lostSongs = 0, unreadableFolders = 0 } = catalog;
-  if (lostSongs > 0 && !catalog.scanning)
-    yield { kind: 'lost-songs', songs: lostSongs, canRestore: Boolean(copyOnly?.songs) };
+  const hasCopies = Boolean(copyOnly?.songs);
+  if (catalog.lostSongs && !catalog.scanning)
+    yield { kind: 'lost-songs', songs: catalog.lostSongs, canRestore: hasCopies };
 
-  // Counts the songs that are reported as damaged or unreadable, so that `copy-only` below doesn't just repeat them.
+  // Counts the songs that are reported as damaged, lost or unreadable, so that `copy-only` doesn't just repeat them.
   let repairable = damaged;
-  for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
-    const canRestore = songs > 0 && Boolean(copyOnly?.songs);
+  for (const { songs, lostSongs = 0, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
+    repairable += lostSongs;
+    if (lostSongs > 0 && computer.id !== peer.id)
+      yield { kind: 'lost-songs', computer, songs: lostSongs, canRestore: hasCopies };
+
+    const canRestore = songs > 0 && hasCopies;
     const damagedThere = computer.id === peer.id ? damaged : 0;
     if (folders === 0 && damagedThere > 0) continue;
     repairable += Math.max(0, songs - damagedThere);
 
-    if (computer.id === peer.id && lostSongs > 0 && unreadableFolders === 0) continue;
     if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames, canRestore };
-    else yield { kind: 'unreadable-files', computer, songs };
+    else if (songs > 0) yield { kind: 'unreadable-files', computer, songs };
   }
 
   // Files that are restored on a retiring computer would be erased with it.

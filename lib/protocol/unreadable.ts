@@ -6,7 +6,7 @@
 import { type FileId, hex, type SongId } from '../ids.ts';
 import { UNREADABLE_FOLDER_CHARACTERS_MAX, UNREADABLE_FOLDERS_MAX } from '../limits.ts';
 import * as codec from '../records/codecs.ts';
-import { defineValue } from '../records/values.ts';
+import { defineOpenValue, defineValue } from '../records/values.ts';
 import type { Value } from './operation.ts';
 
 export const UNREADABLE_PREFIX = 'holding/unreadable/';
@@ -48,7 +48,17 @@ const folderNamesField: codec.Codec<readonly string[]> = {
 };
 
 export const UNREADABLE_GROUP = defineValue({ marks: marksField });
-export const UNREADABLE_FOLDERS = defineValue({ names: folderNamesField });
+/** Folders that can be read, but from which songs are missing (storage/scanner/folders/evidence.ts). */
+export interface Losses {
+  readonly names: readonly string[];
+  readonly songs: number;
+}
+
+/** `names` has every folder with files that nobody may rely on, including those in `lost`. */
+export const UNREADABLE_FOLDERS = defineOpenValue(
+  { names: folderNamesField },
+  { later: { lost: codec.tuple<Losses>({ names: folderNamesField, songs: codec.count }) } },
+);
 
 /** The value of SUSPECT_KEY. It has the form of a group, so that a snapshot of the library that release 0.6 saves
  *  includes it too. */
@@ -65,3 +75,7 @@ export function decodeUnreadable(key: string, value: Value | null): readonly str
     return [];
   }
 }
+
+/** @param value a value of UNREADABLE_FOLDERS_KEY for which `decodeUnreadable` has found names */
+export const lossesIn = (value: Value): Losses | undefined =>
+  UNREADABLE_FOLDERS.readLater(UNREADABLE_FOLDERS.decode(value), 'lost');

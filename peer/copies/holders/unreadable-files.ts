@@ -41,6 +41,8 @@ const keyOfFolders = (folders: Iterable<string>): string => JSON.stringify([...f
 /** No set of folders has this key, so the next update looks at all files again. */
 const UNKNOWN_FOLDERS = '';
 
+const nameOf = (folder: string): string => displayPath(basename(folder) || folder);
+
 export interface UnreadableFilesOptions {
   readonly tasks: Tasks;
   readonly replica: Pick<Replica, 'listen' | 'self' | 'write'>;
@@ -52,7 +54,7 @@ export interface UnreadableFilesOptions {
   readonly folders: () => readonly string[] | undefined;
   /** The paths of single files that aren't there: those that iCloud has replaced with stubs, and lost ones. */
   readonly absent: () => readonly ReadonlySet<string>[];
-  readonly lostPlaces: () => readonly { readonly path: string }[];
+  readonly lostPlaces: () => readonly { readonly path: string; readonly songs: number }[];
   readonly shutdown: Shutdown;
   readonly trouble: Trouble;
 }
@@ -132,11 +134,14 @@ export class UnreadableFiles {
     // Paths never leave a computer, so only the folders' names are announced. They go first, because they start the
     // grace period for making new copies.
     const unreadable = new Set(folders);
-    const lost = this.#options.lostPlaces().filter(({ path }) => !isWithin(path, unreadable));
-    const names = [...folders, ...lost.map(({ path }) => path)].map((folder) =>
-      displayPath(basename(folder) || folder),
-    );
-    if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names }));
+    const places = this.#options.lostPlaces().filter(({ path }) => !isWithin(path, unreadable));
+    const lost = {
+      names: places.map(({ path }) => nameOf(path)),
+      songs: places.reduce((sum, { songs }) => sum + songs, 0),
+    };
+    const names = [...folders.map(nameOf), ...lost.names];
+    const record = UNREADABLE_FOLDERS.withLater({ names, rest: [] }, { lost });
+    if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode(record));
 
     const groups = new Map<string, string[]>();
     const wasSuspect = this.#options.suspicion.pending;

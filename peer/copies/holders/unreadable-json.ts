@@ -19,7 +19,12 @@ export function unreadableOf(
     .sort()
     .map((id) => {
       const folderNames = [...(folders.get(id) ?? [])];
-      return { id, name: nameOf(id), songs: songs.get(id) ?? 0, folders: folderNames.length, folderNames };
+      const lost = library.holders.unreadable.lossesOf(id) ?? { names: [], songs: 0 };
+      // Two folders may have the same name.
+      for (const name of lost.names) if (folderNames.includes(name)) folderNames.splice(folderNames.indexOf(name), 1);
+
+      const unread = Math.max(0, (songs.get(id) ?? 0) - lost.songs);
+      return { id, name: nameOf(id), songs: unread, lostSongs: lost.songs, folders: folderNames.length, folderNames };
     });
 }
 

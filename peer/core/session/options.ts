@@ -60,7 +60,7 @@ export interface MachineMusic extends CopiesMachine {
   readonly roots: () => Promise<readonly string[]>;
   /** The paths of the files that iCloud has replaced with stubs. */
   readonly stubs: () => ReadonlySet<string>;
-  readonly lostPlaces: () => readonly { readonly path: string }[];
+  readonly lostPlaces: () => readonly { readonly path: string; readonly songs: number }[];
 }
 
 export interface SessionOptions {

@@ -4,6 +4,8 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import {
   decodeUnreadable,
   type FileIds,
+  type Losses,
+  lossesIn,
   markOf,
   SUSPECT_KEY,
   UNREADABLE_FOLDERS_KEY,
@@ -15,14 +17,19 @@ export class UnreadableTable {
   /** The marks in each register, by origin and key. A mark names a file by the starts of its song's id and its own. */
   #marks = new Map<string, readonly string[]>();
   #folders = new Map<PeerId, readonly string[]>();
+  #losses = new Map<PeerId, Losses>();
 
   get hasFiles(): boolean {
     return this.#marks.size > 0;
   }
 
-  /** The names of each computer's unreadable folders. */
+  /** The names of each computer's folders that can't be read, or have lost songs. */
   get folders(): ReadonlyMap<PeerId, readonly string[]> {
     return this.#folders;
+  }
+
+  lossesOf(peer: PeerId): Losses | undefined {
+    return this.#losses.get(peer);
   }
 
   has(peer: PeerId, ids: FileIds): boolean {
@@ -40,6 +47,10 @@ export class UnreadableTable {
     if (key === UNREADABLE_FOLDERS_KEY) {
       if (after.length > 0) this.#folders.set(origin, after);
       else this.#folders.delete(origin);
+
+      const losses = value && after.length > 0 ? lossesIn(value) : undefined;
+      if (losses) this.#losses.set(origin, losses);
+      else this.#losses.delete(origin);
       return [];
     }
     const changed = new Set(this.#marks.get(origin + key));
@@ -52,5 +63,6 @@ export class UnreadableTable {
   persist(archive: Archive): void {
     this.#marks = new Map(archive.value([...this.#marks]));
     this.#folders = new Map(archive.value([...this.#folders]));
+    this.#losses = new Map(archive.value([...this.#losses]));
   }
 }

@@ -62,15 +62,17 @@ t.test('a new album on a new disk never makes the old songs count as deleted', a
 
   const attic = await start();
   await expectProblem(t, attic, 'lost-songs', { songs: 4, canRestore: true });
-  await expectProblem(t, hall, 'unreadable-folders', { songs: 4, canRestore: true });
+  await expectProblem(t, hall, 'lost-songs', { songs: 4, canRestore: true });
   t.strictSame([await trashOf(attic), await trashOf(hall)], [[], []]);
   t.match(
     attic.events.filter(({ event }) => event === 'lost-songs'),
     [{ songs: 4 }],
   );
   t.match((await attic.run('status')).stdout, /4 songs are missing.*restore --copy-only.*remove --missing/s);
-  const { stdout: safe } = await attic.run('safe');
-  t.match(safe, /4 songs are missing/);
+  for (const one of [attic, hall]) {
+    const { stdout: safe } = await one.run('safe');
+    t.strictSame(safe.match(/\d+ songs are missing from|can't read|unreadable/g), ['4 songs are missing from']);
+  }
 
   const [song] = await attic.api.album('Reeds', 2);
   const audio = await fetch(`${attic.peer.httpUrl}/api/songs/${song!.id}/audio`);
@@ -90,7 +92,7 @@ t.test('a computer with lost songs confirms copies, so that the other one can re
   await album(music, 'Fen', ['Eel']);
   const attic = await start();
   await expectProblem(t, attic, 'lost-songs', { songs: 4 });
-  await expectProblem(t, hall, 'unreadable-folders', { songs: 4 });
+  await expectProblem(t, hall, 'lost-songs', { songs: 4 });
   await settled(attic, hall);
   t.strictSame((await hall.api.get('safe')).foldersMissing, []);
 
@@ -161,6 +163,35 @@ t.test('starting with another folder keeps the songs of a missing one, until the
   await expectNothingLost(t, attic, hall);
 });
 
+t.test(
+  'with several music folders, lost songs are told from unreadable ones, and return to their folder',
+  async (t) => {
+    const { music, files, attic, hall, replaceDisk } = await house(t);
+    const usb = join((await home(t)).music, 'usb');
+    await album(usb, 'Tide', ['Ebb']);
+    await attic.run('folders', 'add', usb);
+    await protectedSongs(attic, 5);
+    await settled(attic, hall);
+
+    await replaceDisk();
+    const fen = await album(music, 'Fen', ['Eel']);
+    await rename(usb, `${usb}.away`);
+    await attic.peer.core.folders.rescan();
+    for (const one of [attic, hall]) {
+      await expectProblem(t, one, 'lost-songs', { songs: 4, computer: { name: 'attic' } });
+      await expectProblem(t, one, 'unreadable-folders', { songs: 1, folders: 1 });
+    }
+
+    await rename(`${usb}.away`, usb);
+    await attic.peer.core.folders.rescan();
+    await eventually(async () => (await attic.api.get('status')).copyOnly.songs, 4);
+    t.match(await attic.api.get('folders/lost'), [{ musicFolder: music }]);
+    t.match(await attic.run('restore', '--copy-only', '--to', music, '--original-names'), { code: 0 });
+    await rm(fen, { recursive: true });
+    t.strictSame(await hashesIn(music), files);
+  },
+);
+
 t.test("removing a dead disk's folder keeps its songs, until they are given up", async (t) => {
   const { music, attic, hall } = await house(t);
   await rename(music, `${music}.dead`);
@@ -211,6 +242,6 @@ t.test('another song under the path of a lost one does not replace it', async (t
   await writeFile(join(reeds, 'Heron.flac'), flac({ seconds: 0.5, frequency: 99, tags: { title: 'Other' } }));
   const attic = await start();
   await expectProblem(t, attic, 'lost-songs', { songs: 4 });
-  await expectProblem(t, hall, 'unreadable-folders', { songs: 4 });
+  await expectProblem(t, hall, 'lost-songs', { songs: 4 });
   t.strictSame(await trashOf(hall), []);
 });

@@ -131,6 +131,18 @@ t.test("one problem doesn't hide an unrelated one, and the most pressing comes f
   t.notMatch(house(unreadable(1)).text, /--copy-only/, 'without copies, there is nothing to restore');
 });
 
+t.test('lost songs are listed once, and their folder is not called unreadable', async (t) => {
+  const lostOn = (computer: object, { folders = 0 } = {}): Changes => ({
+    copies: { unreadable: [{ ...computer, songs: folders, lostSongs: 4, folders, folderNames: [] }] },
+    copyOnly: { songs: 4 + folders },
+  });
+  const here = { catalog: { lostSongs: 4 } };
+  t.strictSame(house({ ...lostOn(STATUS.peer), ...here }).kinds, ['lost-songs']);
+  t.strictSame(house(lostOn(ATTIC)).kinds, ['lost-songs']);
+  t.match(house(lostOn(ATTIC)).text, /4 songs are missing from attic/);
+  t.strictSame(house(lostOn(ATTIC, { folders: 1 })).kinds, ['lost-songs', 'unreadable-folders']);
+});
+
 t.test('a lone computer with a complete backup gets no warning, and nothing about copies or roles', async (t) => {
   const lone = { network: { open: false }, cache: { bytes: 0, bytesMax: 1e9, songs: 0 }, playback: undefined };
   for (const state of ['complete', 'unplugged'] as const) {

@@ -50,7 +50,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     copies: { toDo: 3, shortfall: { songs: 3, bytes: 5e6, computers: [{ ...LAPTOP, suggestedCacheBytes }] } },
   });
   const unreadable = (computer: object, ...folderNames: string[]) => ({
-    copies: { unreadable: [{ ...computer, folders: folderNames.length, folderNames }] },
+    copies: { unreadable: [{ ...computer, songs: 1, folders: folderNames.length, folderNames }] },
   });
   const machines = [DESK, LAPTOP].map(({ id }) => ({ id, only: 4 }));
   const joining = [

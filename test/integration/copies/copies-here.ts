@@ -12,6 +12,7 @@ import { compareTokens, type FencingToken } from '../../../lib/protocol/roles.ts
 import { COPIES, COPIES_DEFAULT, COPIES_SETTING, mergeCopies } from '../../../lib/protocol/setting.ts';
 import { copyKey, decodeCopy, encodeCopy, encodeHolding, type FileDescription, holdingKey, sizeOf } from '../../../lib/music/song.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
+import { UNREADABLE_FOLDERS, UNREADABLE_FOLDERS_KEY } from '../../../lib/protocol/unreadable.ts';
 import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
@@ -81,6 +82,7 @@ interface Machine extends OpenReplica<OperationStore> {
   scanning: boolean;
   folderMissing: boolean | undefined;
   hasUnannouncedLosses?: boolean;
+  lostPaths?: readonly string[];
   /** Nobody has looked since. */
   unplugged: boolean;
   /** What went wrong, where that is expected. */
@@ -205,7 +207,7 @@ async function machine(
       folderMissing: () => it.folderMissing,
       firstScan: Promise.resolve(),
       lookForFolders: async () => it.unplugged || it.folderMissing,
-      lostPaths: () => new Set(),
+      lostPaths: () => new Set(it.lostPaths),
     },
     hasUnannouncedLosses: () => it.hasUnannouncedLosses === true,
     roles: {
@@ -868,6 +870,28 @@ t.test('what a machine owns in a folder that is missing is not relied on, by who
   it.folderMissing = true;
   t.same(await it.copies.foldersMissing(), [it.self, ANN]);
   t.equal(decodeRoom(await it.ask(ROOM_METHOD, [])).missing, true);
+});
+
+t.test('nobody relies on the originals of a computer with lost songs', { buffered: true }, async (t) => {
+  const it = await machine(t);
+  const mine = await it.has(it.self);
+  for (const peer of [ANN, BEN]) {
+    await it.describes(peer, mine);
+    it.rooms.set(peer, () => ({ missing: false }));
+  }
+  await fillCache(it.cache, mine.song);
+  const isCopyKept = (): boolean => it.copies.eviction.judge(mine.description.payload) === 'last';
+  await until('the copy may be evicted', SOON_MS, isCopyKept, (isKept) => !isKept);
+
+  it.lostPaths = ['/music/lost.flac'];
+  it.hasUnannouncedLosses = true;
+  t.ok(isCopyKept());
+  t.same(await it.copies.foldersMissing(), [it.self]);
+  t.equal(decodeRoom(await it.ask(ROOM_METHOD, [])).missing, true);
+
+  await it.says(ANN, UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names: ['Music'], rest: [] }));
+  await it.catalog.settled();
+  t.same(await it.copies.confirmOriginals(), [BEN]);
 });
 
 t.test('whether another machine still reads its folders it says itself', { buffered: true }, async (t) => {

@@ -79,17 +79,35 @@ export type TopJson = Infer<typeof TopSchema>;
 
 const songIds = array(id, { description: 'IDs of the recording, in all its encodings and on all its albums' });
 
-const BookmarkSchema = object({
-  songIds,
+const JumpSchema = object({
+  song: id,
   positionMs: count,
-  resumeMs: { ...count, description: 'Where playback should start; 0 unless it is a long recording or an audiobook' },
-  audiobook: flag,
-  comment: text,
-  changedAtMs: time,
+  landedMs: { ...count, description: 'The position that the jump led to' },
+  isLong: { ...flag, description: 'Whether it went further than five minutes' },
 });
+
+const BookmarkSchema = object(
+  {
+    songIds,
+    positionMs: count,
+    resumeMs: { ...count, description: 'Where playback should start; 0 unless it is a long recording or an audiobook' },
+    audiobook: flag,
+    comment: text,
+    changedAtMs: time,
+  },
+  { jump: { ...JumpSchema, description: 'The place that the last jump has left' } },
+);
 export type BookmarkJson = Infer<typeof BookmarkSchema>;
 
-const FinishedSchema = object({ songIds, finishedAtMs: time });
+const FinishedSchema = object(
+  { songIds, finishedAtMs: time },
+  {
+    place: {
+      ...object({ positionMs: count, changedAtMs: time }),
+      description: 'The bookmark that returns if the recording is marked as unfinished',
+    },
+  },
+);
 export type FinishedJson = Infer<typeof FinishedSchema>;
 
 const PlaceSchema = input(
@@ -97,7 +115,8 @@ const PlaceSchema = input(
   {
     isFinished: {
       ...flag,
-      description: 'Marks the recording as finished or unfinished, and removes its bookmark, whatever the position',
+      description:
+        'Marks the recording as finished or unfinished, whatever the position. False takes a mark back, or else removes the bookmark.',
     },
     at: {
       ...time,

@@ -1,9 +1,10 @@
 // The recordings that resume where a person stopped: long ones, and audiobooks.
+import { remembering } from '../collections/remembering.ts';
 import type { Millis } from '../time.ts';
 
 /** Longer than nearly every song, and shorter than most DJ sets and lectures. */
 export const LONG_MS: Millis = 20 * 60_000;
-/** Positions before this don't replace a bookmark, so that starting a recording by mistake loses nothing. */
+/** Hearing less than this is a false start, which leaves a finished recording finished. */
 export const START_MS: Millis = 10_000;
 /** Players report the end of a recording a little early or late. */
 const END_MS: Millis = 1_000;
@@ -47,8 +48,42 @@ const keyOf = (genre: string): string =>
 const KEYS: ReadonlySet<string> = new Set([...COMMON_AUDIOBOOK_GENRES, ...FURTHER_GENRES].map(keyOf));
 
 /** Whether a genre makes a recording an audiobook. It may have a subject, as "Audiobook - Fantasy" does. */
-export const isAudiobookGenre = (genre: string): boolean =>
-  [genre, ...genre.split(/[,;:/(]| [-–] /)].some((part) => KEYS.has(keyOf(part)));
+export const isAudiobookGenre = remembering((genre: string): boolean =>
+  [genre, ...genre.split(/[,;:/(]| [-–] /)].some((part) => KEYS.has(keyOf(part))),
+);
+
+/** A file of a book is a part, and shares one place with the other parts. An episode and a long piece of music each
+ *  have their own place, and a song has none. */
+export type RecordingKind = 'episode' | 'long' | 'part' | 'song';
+
+export interface Recording {
+  /** The id under which a person's place in it is known. */
+  readonly id: string;
+  readonly durationMs: Millis;
+  readonly kind: RecordingKind;
+  /** The id of the book or podcast that it belongs to. */
+  readonly book: string | undefined;
+}
+
+interface Traits {
+  readonly id: string;
+  readonly durationMs: Millis;
+  readonly isSpoken: boolean;
+  readonly genres: readonly string[];
+  readonly album: string | undefined;
+}
+
+export function recordingWith({ id, durationMs, isSpoken, genres, album }: Traits): Recording {
+  if (!isSpoken) return { id, durationMs, kind: durationMs >= LONG_MS ? 'long' : 'song', book: undefined };
+  return { id, durationMs, kind: genres.some(isPodcastGenre) ? 'episode' : 'part', book: album };
+}
+
+export const hasPlace = (recording: Recording | undefined): boolean =>
+  recording !== undefined && recording.kind !== 'song';
+
+/** Whether two files are heard as one text. */
+export const areOneBook = (a: Recording | undefined, b: Recording | undefined): boolean =>
+  a?.kind === 'part' && b?.kind === 'part' && (a.book ?? a.id) === (b.book ?? b.id);
 
 /** Whether a player pauses at a recording that it can't play, as when its disk is unplugged. Moving on, or back to the
  *  start of the queue, would lose the place. Long pieces of music are skipped like songs while another one follows. */

@@ -1,14 +1,10 @@
 // Finds the authors, episode dates and listening progress of audiobooks and podcasts, for the library's lists.
-import type { SongId } from '../../lib/ids.ts';
-import { type BookPart, timeLeftIn } from '../../lib/playback/book-progress.ts';
-import { isPodcastGenre } from '../../lib/playback/resumable.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook, isAudiobookAlbum } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { inPlayingOrder } from '../../storage/library/track-order.ts';
+import { markedRecordings, progressOf, type Stores, toRecording } from './progress.ts';
 import type { Profile } from '../user-data/base/profile.ts';
-import type { People } from '../user-data/user-data.ts';
 import { following } from './following.ts';
 import { selectAlbums } from './selections.ts';
 
@@ -48,52 +44,19 @@ export function episodeDateOf(song: LibrarySong | undefined): string | undefined
   return [releaseDate, originalReleaseDate, ...inName].find((date) => DAY.test(date));
 }
 
-interface Sources {
-  readonly people: Pick<People, 'bookmarks' | 'finished'>;
-  readonly library: Library;
-  readonly resumeMs: (song: SongId) => Millis;
-}
-
-/** The index of the first unfinished part after `after`, or else of an earlier one that was skipped.
- *  @returns -1 if there is none */
-function nextUnfinished(parts: readonly BookPart[], after: number): number {
-  const next = parts.findIndex(({ isFinished }, i) => i > after && !isFinished);
-  return next >= 0 ? next : parts.findIndex(({ isFinished }) => !isFinished);
-}
-
 /** Looks only at the books that the person has begun, so the size of the library doesn't matter. */
-export function bookProgressOf(profile: Profile, { people, library, resumeMs }: Sources): BookProgress {
-  const bookmarked = people.bookmarks
-    .of(profile)
-    .map(({ song, changedAt }) => ({ song, at: changedAt, isPlace: true }));
-  const finished = people.finished
-    .of(profile)
-    .map(({ song, finishedAt }) => ({ song, at: finishedAt, isPlace: false }));
-  const finishedIds = new Set(finished.map(({ song }) => library.recordings.idOf(song)));
+export function bookProgressOf(profile: Profile, stores: Stores): BookProgress {
+  const { people, library } = stores;
+  const progress = progressOf(profile, stores);
+  const timesLeft = new Map<Album, Millis>();
 
-  // The latest event in each album says where to continue: at a bookmark (`isPlace`), or after a finished part.
-  const latest = new Map<Album, (typeof finished)[number]>();
-  for (const heard of [...bookmarked, ...finished].sort((a, b) => b.at - a.at)) {
-    const album = library.song(heard.song)?.album?.of;
-    if (album && !latest.has(album)) latest.set(album, heard);
+  for (const { song: id } of markedRecordings(people, profile)) {
+    const song = library.song(id);
+    const album = song?.album?.of;
+    if (song && album && !timesLeft.has(album) && isAudiobookAlbum(album))
+      timesLeft.set(album, progress.in(progress.partsOf(toRecording(song, library))).leftMs);
   }
-
-  const progress = new Map<Album, Millis>();
-  for (const [album, { song, isPlace }] of latest) {
-    if (!isAudiobookAlbum(album)) continue;
-
-    const songs = inPlayingOrder(album.songs);
-    const ids = songs.map(({ id }) => library.recordings.idOf(id));
-    const parts = songs.map(({ id, durationMs }) => ({
-      durationMs,
-      heardMs: resumeMs(id),
-      isFinished: finishedIds.has(library.recordings.idOf(id)),
-    }));
-    const last = ids.indexOf(library.recordings.idOf(song));
-    const areEpisodes = [...album.totals.genres].some(({ name }) => isPodcastGenre(name));
-    progress.set(album, timeLeftIn(parts, isPlace ? last : nextUnfinished(parts, last), areEpisodes));
-  }
-  return progress;
+  return timesLeft;
 }
 
 export function unfinishedFirst(albums: readonly Album[], progress: BookProgress): readonly Album[] {

@@ -1,11 +1,16 @@
 // Turns an update of a queue into changes of the shared data. Taking a device away from another queue pauses that
-// queue where it is.
+// queue where it is. Where playback starts, and which places are saved, is decided in lib/playback/playhead.ts.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
+import { inserted, newEntryId } from '../../lib/music/queue-edits.ts';
 import type { Millis } from '../../lib/time.ts';
 import { beganAtMs } from '../../lib/playback/follower.ts';
+import { type Cause, latenessOf, movePlayhead, placeLeft } from '../../lib/playback/playhead.ts';
+import type { Place } from '../../lib/playback/progress.ts';
+import { hasPlace } from '../../lib/playback/resumable.ts';
+import type { Start } from '../../lib/playback/start.ts';
 import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
@@ -29,6 +34,7 @@ import {
   queuesByDevice,
   speedOf,
 } from './position.ts';
+import type { QueuePlaces } from './queue-places.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
@@ -52,10 +58,8 @@ const EMPTY: Queue = {
 export interface UpdateContext extends OthersContext {
   readonly lamport: Lamport;
   readonly nameOf: (profile: Profile) => string;
-  /** Where the queue's owner left a long recording; 0 for other songs. */
-  readonly resumeAt: (song: SongId) => Millis;
-  readonly isResumable: (song: SongId) => boolean;
-  readonly isBook: (song: SongId) => boolean;
+  /** Collects the places that the update saves. */
+  readonly places: QueuePlaces;
   /** The first songs of a radio or library shuffle that the update starts. */
   readonly first?: Contents | undefined;
 }
@@ -65,18 +69,21 @@ export interface Owner {
   readonly device: DeviceId;
 }
 
+/** An update that this computer has made from a request may say why it changes the entry. */
+export type ResolvedUpdate = QueueUpdate & { readonly cause?: Cause };
+
 const currentOf = ({ entries, index }: Contents): number | undefined => entries[index]?.id;
 
 /** The update to apply when a device reports that it has played its song to the end and stopped. There may still be a
  *  next song, because one can be added at the last moment. */
-function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): QueueUpdate {
+function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): ResolvedUpdate {
   const next = indexAfter(queue, lengthOf);
   const sleeps = queue.sleep?.kind === 'song';
   // At the end, a queue goes back to its first song, but a party stays on its last and waits for another.
   const index = next ?? (who.profile === PARTY.profile ? queue.index : 0);
   return {
     index,
-    positionMs: 0,
+    cause: next === undefined ? 'end' : 'next',
     ...((sleeps || next === undefined) && { playing: false }),
     ...(sleeps && { sleep: {} }),
   };
@@ -113,65 +120,106 @@ function renewalAndSpeed(
   update: QueueUpdate,
   before: Sounding | undefined,
   { song, devices }: { readonly song: SongId | undefined; readonly devices: readonly DeviceId[] },
-  { isResumable, isBook }: UpdateContext,
+  { places }: UpdateContext,
 ): Pick<Sounding, 'isRenewed' | 'speed'> {
-  if (song === undefined || !isResumable(song)) return {};
+  const recording = places.recordingOf(song);
+  if (!hasPlace(recording)) return {};
 
   const staysRenewed = before?.isRenewed === true && before.devices.join() === devices.join();
   const isRenewed = staysRenewed || devices.some((device) => device === update.renewedBy);
 
   const speed = update.speed ?? (update.songs ? undefined : before?.speed) ?? NORMAL_SPEED;
-  return { isRenewed, speed: isBook(song) ? speed : NORMAL_SPEED };
+  return { isRenewed, speed: recording?.kind === 'long' ? NORMAL_SPEED : speed };
 }
 
-/** The queue after an update. @param own the queue before it, if there was one */
+function causeOf(update: ResolvedUpdate, isOtherSong: boolean): Cause {
+  const isPick = update.index !== undefined || update.entry !== undefined;
+  if (update.cause) return update.cause;
+  if (update.songs) return isPick ? 'pick in list' : 'list';
+  // A device that moves on by itself says nothing about `playing`.
+  if (isPick) return update.playing === undefined && update.positionMs !== undefined ? 'report' : 'pick';
+  return isOtherSong ? 'next' : 'none';
+}
+
+/** Moves a list to where playback starts. A book that continues in a file which the list lacks brings its files along. */
+function atStart(contents: Contents, start: Start, playing: boolean): Contents & { readonly positionMs: Millis } {
+  const { index, positionMs, elsewhere } = start;
+  if (!elsewhere || !playing) return { ...contents, index, positionMs };
+
+  const first = newEntryId();
+  const parts = elsewhere.parts.map(({ id }, i) => ({ id: first + i, song: id as SongId, isAdded: false }));
+  const { entries } = inserted(contents, parts, { place: 'next' });
+  return { ...contents, entries, index: contents.index + 1, positionMs: elsewhere.positionMs };
+}
+
+/** The queue after an update, and the place that it has reached. @param own the queue before it, if there was one */
 function updated(
-  update: QueueUpdate,
+  update: ResolvedUpdate,
   own: OwnedQueue | undefined,
-  device: DeviceId,
+  { who, device }: Owner,
   moment: UpdateContext,
-): QueueState {
-  const { lamport, now, lengthOf, first } = moment;
+): { readonly after: QueueState; readonly reached?: Place | undefined } {
+  const { lamport, now, lengthOf, first, places } = moment;
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
   const contents = editedContents(before, update, { now: Math.round(now), first });
   const isOtherSong = currentOf(contents) !== currentOf(before);
-  if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined)) return { ...before, ...contents };
+  if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined))
+    return { after: { ...before, ...contents } };
 
-  const isJump = isOtherSong || [update.songs, update.index, update.entry].some((field) => field !== undefined);
   const hasRunOut =
     isOtherSong &&
     update.remove !== undefined &&
     before.entries.slice(before.index).every(({ id }) => update.remove?.includes(id));
-  const song = contents.entries[contents.index]?.song;
-  const startMs = song === undefined ? 0 : moment.resumeAt(song);
+  const playing = update.playing ?? (place.playing && !hasRunOut);
   const { sounding } = before;
+
+  const playhead = places.playheadOf(before, place);
+  const isReported = update.positionMs !== undefined || update.cause !== undefined;
+  const { reached, ...start } = movePlayhead(
+    {
+      ...playhead,
+      isHeard: playhead.isHeard || (isReported && !sounding?.isMovedByOthers),
+      keepsPosition: own?.isUnsaved || (sounding?.isMovedByOthers && moment.isBySomeoneElse),
+    },
+    {
+      list: contents,
+      cause: hasRunOut ? 'end' : causeOf(update, isOtherSong),
+      positionMs: update.positionMs,
+      playing,
+      lateByMs: latenessOf(update, now),
+    },
+    places.of(who.profile),
+  );
+
+  const { positionMs, ...started } = atStart(contents, start, playing);
+  const song = started.entries[started.index]?.song;
   const devices = update.devices ?? (own ? devicesOf(own) : [device]);
   if (update.sleep?.afterSong && isStationId(song))
     throw new PeerError('BAD_USAGE', 'a station never ends; set the sleep timer in minutes');
-  return {
-    ...(update.playing === undefined ? contents : afterSkip(contents, before, place, lengthOf)),
-    positionMs: isStationId(song)
-      ? 0
-      : Math.max(0, Math.round(update.positionMs ?? (isJump ? startMs : place.positionMs))),
-    playing: update.playing ?? (place.playing && !hasRunOut),
-    sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(contents), now),
+
+  const after = {
+    ...(update.playing === undefined ? started : afterSkip(started, before, place, lengthOf)),
+    positionMs: isStationId(song) ? 0 : Math.max(0, Math.round(positionMs)),
+    playing,
+    sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(started), now),
     app: before.app,
     sounding: {
       devices,
       chosen: update.devices ? lamport + 1 : (sounding?.chosen ?? lamport + 1),
-      placeAt: update.placeAtMs ?? now,
+      placeAt: playing ? (update.placeAtMs ?? now) : now,
       repeat: update.repeat ?? sounding?.repeat ?? 'off',
       pressed: update.ifBeganAtMs === undefined ? lamport + 1 : (sounding?.pressed ?? 1),
       ...renewalAndSpeed(update, sounding, { song, devices }, moment),
     },
   };
+  return { after, reached };
 }
 
 /** The changes that an update causes: to the owner's queue, and to other playing queues that lose devices through it.
  *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
 export function changesFor(
-  asked: QueueUpdate,
+  asked: ResolvedUpdate,
   owner: Owner,
   all: readonly OwnedQueue[],
   moment: UpdateContext,
@@ -188,26 +236,42 @@ export function changesFor(
   if (ended !== undefined && ended !== currentOf(before)) return [];
 
   const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
-  const after = updated(update, own, owner.device, moment);
+  // The other queues pause first, because one of them may have the place at which this one starts.
+  const others = queuesLosingDevices(update, own, all).map(([one, taken]) => withoutDevices(one, taken, moment));
+
+  const { after, reached } = updated(update, own, owner, moment);
   const sounding = after.sounding && { ...after.sounding, ...otherPeopleAfter(update, { before: own, after }, moment) };
-  const changed = { ...owner, queue: { ...after, sounding }, moved: update.move?.entry };
-  if (update.devices === undefined) return [changed];
+  if (reached && !sounding?.isMovedByOthers) moment.places.of(owner.who.profile).progress?.add(reached);
+  return [{ ...owner, queue: { ...after, sounding }, moved: update.move?.entry }, ...others];
+}
+
+/** The other playing queues that an update takes devices from, each with those devices. */
+function queuesLosingDevices(
+  { devices }: QueueUpdate,
+  own: OwnedQueue | undefined,
+  all: readonly OwnedQueue[],
+): (readonly [OwnedQueue, ReadonlySet<DeviceId>])[] {
+  if (devices === undefined) return [];
 
   const followed = queuesByDevice(all);
-  const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...update.devices]);
+  const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
-  return [changed, ...others.map((one) => withoutDevices(one, taken, moment))];
+  return others.map((one) => [one, taken]);
 }
 
 /** Takes devices out of a queue. It keeps playing on its other devices, and pauses if it has none left. */
 export function withoutDevices(
   { profile, device, queue, ...rest }: OwnedQueue,
   taken: ReadonlySet<DeviceId>,
-  { now, lengthOf, nameOf }: Pick<UpdateContext, 'lengthOf' | 'nameOf' | 'now'>,
+  { now, lengthOf, nameOf, places }: Pick<UpdateContext, 'lengthOf' | 'nameOf' | 'now' | 'places'>,
 ): QueueChange {
   const devices = devicesOf({ profile, device, queue, ...rest });
   const left = devices.filter((id) => !taken.has(id));
-  const { index, positionMs, playing } = positionAt(queue, now, lengthOf);
+  const position = positionAt(queue, now, lengthOf);
+  const { index, positionMs, playing } = position;
+
+  const place = placeLeft(places.playheadOf(queue, position), { isLeaving: false });
+  if (place) places.of(profile).progress?.add(place);
   return {
     who: { profile, name: nameOf(profile) },
     device,

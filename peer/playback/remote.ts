@@ -2,26 +2,32 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
+import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
+import { hasPlace, START_MS } from '../../lib/playback/resumable.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
-import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { recordingOf, saveProgress } from '../library/progress.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { Change } from '../replication/transaction.ts';
 import type { Device } from '../user-data/device.ts';
 import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
-import { PARTY, type Profile } from '../user-data/base/profile.ts';
-import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queues/queue.ts';
+import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
+import type { OwnedQueue, Queue, QueueChange, QueueOwner } from '../user-data/queues/queue.ts';
+import type { SavedQueue } from '../user-data/queues/queues.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
+import { type PlacesRequest, reportsOf } from './bookmarks-json.ts';
 import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
 import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
 import { indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
-import { changesFor, type Owner, withoutDevices } from './remote-control.ts';
-import { isResumable, resumePosition } from './resume.ts';
+import { QueuePlaces } from './queue-places.ts';
+import { changesFor, type Owner, type ResolvedUpdate, withoutDevices } from './remote-control.ts';
+import { UnsavedPlayback } from './unsaved-playback.ts';
 
 export interface RemoteOptions {
   /** Runs `work` on the user data, once that reflects everything written so far. */
@@ -31,6 +37,10 @@ export interface RemoteOptions {
   readonly now: () => Millis;
   readonly activities: () => Promise<ReadonlyMap<PeerId, Activity>>;
   readonly moreSongs: Pick<MoreSongs, 'extend'>;
+  /** The devices that are connected to this computer. */
+  readonly localDevices: () => readonly DeviceId[];
+  /** Called when a queue has changed only in memory. */
+  readonly onUnsaved: () => void;
   /** Called when the party has come to another song. */
   readonly onPartySong: () => void;
   /** Replaces `LOOKS_MS`. Only tests set it. */
@@ -64,10 +74,6 @@ export interface HouseDevice extends OpenDevice, Omit<Device, 'rest'> {
   readonly machine: PeerId;
 }
 
-/** All queues of the house. The party's queue is followed by its waiting songs. */
-const queuesOf = ({ queues, party }: People): readonly OwnedQueue[] =>
-  queues.all().map((one) => (isParty(one) ? { ...one, queue: withWaiting(one.queue, party.waiting()) } : one));
-
 /** The next song, for devices to preload. There is none after a station, which never ends, and a station is never
  *  preloaded, because it would be out of date by the time that its turn comes. */
 function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
@@ -75,13 +81,16 @@ function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
   return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
 }
 
-function resumes(library: Library, id: SongId | undefined): boolean {
-  const song = id && library.song(id);
-  return song !== undefined && isResumable(song);
+/** What one request reads the queues with. */
+interface Reading {
+  readonly now: Millis;
+  readonly lengthOf: LengthOf;
+  readonly places: QueuePlaces;
 }
 
 export class Remote {
   readonly #options: RemoteOptions;
+  readonly #unsaved = new UnsavedPlayback();
 
   constructor(options: RemoteOptions) {
     this.#options = options;
@@ -93,6 +102,14 @@ export class Remote {
     return (song) => (stations.get(song) ? 0 : library.song(song)?.durationMs);
   }
 
+  /** All queues of the house. The party's is followed by its waiting songs, and a paused one is at its owner's place. */
+  #queuesOf({ queues, party }: People, { now, lengthOf, places }: Reading): readonly OwnedQueue[] {
+    return queues.all().map((one) => {
+      if (isParty(one)) return { ...one, queue: withWaiting(one.queue, party.waiting()) };
+      return this.#unsaved.over(one) ?? places.atOwnersPlace(one, positionAt(one.queue, now, lengthOf));
+    });
+  }
+
   /** Queues of the house, the latest first. */
   async queues(): Promise<readonly HouseQueue[]> {
     const library = await this.#options.library();
@@ -100,7 +117,8 @@ export class Remote {
     const now = this.#options.now();
     return this.#options.people((people) => {
       const { profiles } = people;
-      const all = queuesOf(people);
+      const places = new QueuePlaces({ people, library });
+      const all = this.#queuesOf(people, { now, lengthOf, places });
       const followed = queuesByDevice(all);
       const devices = new Map<Queue, DeviceId[]>();
       for (const [device, { queue }] of followed) devices.set(queue, [...(devices.get(queue) ?? []), device]);
@@ -112,7 +130,7 @@ export class Remote {
         place: positionAt(queue, now, lengthOf),
         now,
         next: indexToPreload(queue, lengthOf),
-        isResumable: resumes(library, queue.songs[queue.index]),
+        isResumable: hasPlace(places.recordingOf(queue.songs[queue.index])),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
       return shown.sort((a, b) => b.queue.at - a.queue.at);
@@ -121,7 +139,7 @@ export class Remote {
 
   /** @param by the account that asks for it, if any
    *  @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, TOO_LARGE */
-  async change(owner: Owner, update: QueueUpdate, by?: Profile): Promise<Acknowledgement> {
+  async change(owner: Owner, update: ResolvedUpdate, by?: Profile): Promise<Acknowledgement> {
     const isAtParty = isParty({ profile: owner.who.profile, device: owner.device });
     if (isAtParty && EDITS.some((field) => update[field] !== undefined))
       throw new PeerError('BAD_USAGE', "votes decide the order of a party's songs");
@@ -131,30 +149,62 @@ export class Remote {
     const first = await this.#firstSongs(owner, update);
     const borrowers = await this.#borrowers(owner, update);
 
-    const acknowledgement = await this.#options.people((people) =>
-      people.queues.change(
-        (lamport) => {
-          const resumeAt = (song: SongId): Millis => resumePosition(owner.who.profile, song, { people, library });
-          const moment = {
-            lamport,
-            now: this.#options.now(),
-            lengthOf,
-            nameOf: people.profiles.nameOf,
-            resumeAt,
-            isResumable: (song: SongId) => resumes(library, song),
-            isBook: (song: SongId) => isAudiobook(library.song(song)),
-            first,
-            borrowers,
-            isBySomeoneElse: by !== undefined && by !== owner.who.profile,
-          };
-          return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
-        },
-        update.songs &&
-          update.source && { href: update.source.href, clearedAt: people.plays.historyOf(owner.who.profile).clearedAt },
-      ),
-    );
+    const acknowledgement = await this.#options.people((people) => {
+      const places = new QueuePlaces({ people, library });
+      const isBySomeoneElse = by !== undefined && by !== owner.who.profile;
+      let changes: readonly QueueChange[] = [];
+      const decide = (lamport: Lamport): readonly QueueChange[] => {
+        const reading = { now: this.#options.now(), lengthOf, places };
+        const moment = { ...reading, lamport, nameOf: people.profiles.nameOf, first, borrowers, isBySomeoneElse };
+        changes = changesFor(update, owner, this.#queuesOf(people, reading), moment);
+        return changes.map((change) => withBegun(change, people.queues));
+      };
+
+      const { clearedAt } = people.plays.historyOf(owner.who.profile);
+      const start = update.songs && update.source && { href: update.source.href, clearedAt };
+      return people.queues.change(decide, { start, places: () => places.changes() }).catch((error: unknown) => {
+        if (!this.#keepUnsaved(changes, people, places)) throw error;
+        return 'local only' as const;
+      });
+    });
     if (isAtParty) await this.#takeTurn();
     return acknowledgement;
+  }
+
+  /** Stores a whole queue, as music apps do. They also send it unchanged or at the start of a file, whenever they open
+   *  or close. Only a new position says that someone has listened. */
+  async save({ who, device }: Owner, saved: SavedQueue): Promise<Acknowledgement> {
+    const library = await this.#options.library();
+    return this.#options.people((people) => {
+      const places = new QueuePlaces({ people, library });
+      const before = people.queues.of(who.profile).get(device);
+      const { songs, index, positionMs } = saved;
+      const recording = places.recordingOf(songs[index]);
+      const isUnchanged = before?.songs[before.index] === songs[index] && before?.positionMs === positionMs;
+
+      const savePlace = (): Promise<readonly Change[]> => {
+        if (recording && !isUnchanged && positionMs >= START_MS)
+          places.of(who.profile).progress?.add({ recording, positionMs });
+        return places.changes();
+      };
+      return people.queues.save(who, device, saved, { places: savePlace });
+    });
+  }
+
+  /** Keeps a book going after its change couldn't be stored. Only the devices of this computer can follow that.
+   *  @returns false for any other change, such as an edit of the list */
+  #keepUnsaved([change, another]: readonly QueueChange[], { queues }: People, places: QueuePlaces): boolean {
+    if (change === undefined || another !== undefined) return false;
+
+    const { who, device, queue } = change;
+    const stored = queues.of(who.profile).get(device);
+    const isHere = queue.sounding?.devices.every((id) => this.#options.localDevices().includes(id));
+    const hasSameList = stored?.entries.map(({ id }) => id).join() === queue.entries.map(({ id }) => id).join();
+    if (!stored || !isHere || !hasSameList || !hasPlace(places.recordingOf(stored.songs[stored.index]))) return false;
+
+    this.#unsaved.keep({ profile: who.profile, device }, stored, queue);
+    this.#options.onUnsaved();
+    return true;
   }
 
   /** The other people who are logged in on the devices that an update chooses. */
@@ -218,14 +268,36 @@ export class Remote {
 
   /** Takes a device out of its queue, which pauses unless other devices are playing it. */
   async release(device: DeviceId, now = this.#options.now()): Promise<void> {
-    const lengthOf = await this.#lengths();
-    await this.#options.people(async ({ queues, profiles }) => {
+    const [library, lengthOf] = await Promise.all([this.#options.library(), this.#lengths()]);
+    await this.#options.people(async (people) => {
+      const { queues, profiles } = people;
       const followed = queuesByDevice(queues.all()).get(device);
       if (followed === undefined || (followed.device === device && !followed.queue.playing)) return;
-      await queues.change(() => [
-        withoutDevices(followed, new Set([device]), { now, lengthOf, nameOf: profiles.nameOf }),
-      ]);
+
+      const places = new QueuePlaces({ people, library });
+      const moment = { now, lengthOf, places, nameOf: profiles.nameOf };
+      await queues.change(() => [withoutDevices(followed, new Set([device]), moment)], {
+        places: () => places.changes(),
+      });
     });
+  }
+
+  /** Saves places and marks that come from no queue, such as those of a phone that returns home. */
+  async savePlaces(who: NamedProfile, request: PlacesRequest): Promise<Acknowledgement> {
+    const library = await this.#options.library();
+    const reports = reportsOf(request, library);
+
+    // A queue that played on would undo Mark as finished with its next report.
+    const marked = new Set(
+      reports.flatMap((one) => (one.isFinished && one.lateByMs === undefined ? one.recording.id : [])),
+    );
+    for (const { profile, device, queue, place } of marked.size > 0 ? await this.queues() : []) {
+      const isMarked = marked.has(recordingOf(queue.songs[place.index], library)?.id ?? '');
+      if (profile === who.profile && place.playing && isMarked) await this.change({ who, device }, { playing: false });
+    }
+    return this.#options.people((people) =>
+      saveProgress(who, { people, library }, (progress) => progress.addAll(reports)),
+    );
   }
 
   /** Pauses a queue at its last stored position, unless it has changed since `seen`. This doesn't count as pressing a

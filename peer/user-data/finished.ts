@@ -1,7 +1,5 @@
 // The recordings that a person has finished: parts of books, episodes and other long recordings.
-//
-// The keys are below `bookmark`. Release 0.8 therefore treats them as listening although it can't read them: it keeps
-// them out of its log, and takes them along with their person when it moves to another network.
+// The keys are below `bookmark`, so they count as listening too.
 import type { SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import { defineKey, idPart } from '../../lib/records/keys.ts';
@@ -32,10 +30,12 @@ export interface Finished {
 }
 
 export const finished = defineAnnotations(
-  { register: 'bookmark', about: 'song', key: FINISHED_KEY, value: FINISHED },
+  { register: 'bookmark', about: 'song', key: FINISHED_KEY, value: FINISHED, stampOf: ({ finishedAt }) => finishedAt },
   (stored) => ({
     /** @param song any id of the recording @returns undefined if the person hasn't finished it */
     timeOf: (profile: Profile, song: SongId): WallClock | undefined => stored.get(profile, song)?.finishedAt,
+
+    greatest: (profile: Profile, song: SongId) => stored.greatest(profile, song),
 
     /** A person's finished recordings, the latest first. Each is listed once, under the id that stands for it. */
     of: (profile: Profile): readonly Finished[] =>

@@ -10,7 +10,6 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
-import { resumePosition } from '../../playback/resume.ts';
 import { type Caller, readableProfile } from '../auth/viewers.ts';
 
 const LIMIT_DEFAULT = 50;
@@ -46,10 +45,7 @@ export async function rankedSongs(core: Core, artist: string, listener: Profile 
 async function readProgress(caller: Caller, person: string): Promise<BookProgress> {
   const profile = await readableProfile(caller, person);
   const library = await (await caller.core.session()).catalog.library();
-  return songData(caller.core, (people) => {
-    const resumeMs = (song: SongId): number => resumePosition(profile, song, { people, library });
-    return bookProgressOf(profile, { people, library, resumeMs });
-  });
+  return songData(caller.core, (people) => bookProgressOf(profile, { people, library }));
 }
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {

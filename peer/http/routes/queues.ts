@@ -29,6 +29,6 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
     if (viewer.isGuest && (await isSomeoneElses(core, device, viewer.profile)))
       throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
     const said = { songs: queue, index, positionMs, playing };
-    return written(core.people(({ queues }) => queues.save(who, device, said)));
+    return written(core.remote.save({ who, device }, said));
   },
 };

@@ -1,6 +1,7 @@
 // Calls by which apps save and read a person's position in a recording.
-import { isAtEnd, isInCredits } from '../../../lib/playback/resumable.ts';
-import { savePlaces } from '../../playback/progress.ts';
+import { openBookmark } from '../../../lib/playback/marks.ts';
+import { hasPlace, isInCredits } from '../../../lib/playback/resumable.ts';
+import { marksOf, openBookmarks, recordingOf, saveProgress } from '../../library/progress.ts';
 import { songData } from '../shared.ts';
 import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
@@ -13,7 +14,7 @@ import { toSubsonicSongs } from './to-subsonic.ts';
 /** Leaves out the bookmarks of songs that nobody has any more. */
 async function getBookmarks(call: Call): Promise<Content> {
   const { peer, who } = call;
-  const all = await songData(peer, ({ bookmarks }) => bookmarks.of(who.profile));
+  const all = await songData(peer, (people) => openBookmarks(people, who.profile));
   const songs = await songsOf(
     call,
     all.map(({ song }) => song),
@@ -22,30 +23,31 @@ async function getBookmarks(call: Call): Promise<Content> {
   const entryOf = new Map(songs.map(({ id }, i) => [id, entries[i]]));
   const bookmark = all
     .filter(({ song }) => entryOf.has(song))
-    .map(({ song, positionMs, comment, createdAt, changedAt }) => ({
+    .map(({ song, positionMs, comment, createdAt, at }) => ({
       position: positionMs,
       username: who.name,
       comment: comment || undefined,
       created: toSubsonicDate(createdAt),
-      changed: toSubsonicDate(changedAt),
+      changed: toSubsonicDate(at),
       entry: entryOf.get(song),
     }));
   return { bookmarks: { bookmark } };
 }
 
-/** Apps bookmark any song at any position. A bookmark also finishes a long recording, or restarts a finished one. */
+/** Apps bookmark any song at any position. In a book or long recording, that is the person's place from now on. */
 async function createBookmark({ peer, who, parameters }: Call): Promise<Content> {
   const song = songIdOf(parameters.text('id'));
   const positionMs = parameters.whole('position');
   const comment = parameters.maybeText('comment');
-  await unlessGone(() => peer.people((people) => people.bookmarks.save(who, song, { positionMs, comment })));
-
   const library = await (await peer.session()).catalog.library();
-  await peer.people(async (people) => {
-    const wasFinished = people.finished.timeOf(who.profile, song) !== undefined;
-    if (wasFinished || isAtEnd(positionMs, library.song(song)?.durationMs ?? 0))
-      await savePlaces(who, [{ song, positionMs }], { people, library });
-  });
+
+  await unlessGone(() =>
+    peer.people((people) => {
+      const recording = recordingOf(song, library);
+      if (!recording || !hasPlace(recording)) return people.bookmarks.save(who, song, { positionMs, comment });
+      return saveProgress(who, { people, library, comment }, (progress) => progress.add({ recording, positionMs }));
+    }),
+  );
   return {};
 }
 
@@ -53,13 +55,20 @@ async function createBookmark({ peer, who, parameters }: Call): Promise<Content>
 async function deleteBookmark({ peer, who, parameters }: Call): Promise<Content> {
   const song = songIdOf(parameters.text('id'));
   // Some apps send this after every song, which must not leave a tombstone for each.
-  const positionMs = await songData(peer, (people) => people.bookmarks.positionOf(who.profile, song));
-  if (positionMs === undefined) return {};
+  const bookmark = await songData(peer, (people) => openBookmark(marksOf(people, who.profile, song)));
+  if (bookmark === undefined) return {};
 
-  await peer.people((people) => people.bookmarks.remove(who, song));
   const library = await (await peer.session()).catalog.library();
-  if (isInCredits(positionMs, library.song(song)?.durationMs ?? 0))
-    await peer.people((people) => savePlaces(who, [{ song, positionMs, isFinished: true }], { people, library }));
+  const recording = recordingOf(song, library);
+  await peer.people((people) => {
+    if (!recording || !hasPlace(recording)) return people.bookmarks.remove(who, song);
+
+    const { positionMs } = bookmark;
+    return saveProgress(who, { people, library }, (progress) => {
+      if (isInCredits(positionMs, recording.durationMs)) progress.add({ recording, positionMs, isOver: true });
+      else progress.forget(recording);
+    });
+  });
   return {};
 }
 

@@ -6,7 +6,6 @@ import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { UNDATED_BEFORE } from '../../user-data/play.ts';
 import { isLocalRequest } from '../auth/origins.ts';
-import { songData } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -161,7 +160,7 @@ async function saveQueue(call: Call, indexOf: (songs: readonly SongId[]) => numb
     playing: false,
     app: appOf(call),
   };
-  await peer.people(({ queues }) => queues.save(who, APPS, queue));
+  await peer.remote.save({ who, device: APPS }, queue);
   return {};
 }
 
@@ -175,7 +174,9 @@ interface ShownQueue {
 /** The queue without songs that nobody has any more. */
 async function queueShown(call: Call): Promise<ShownQueue> {
   const { peer, who } = call;
-  const saved = await songData(peer, ({ queues }) => queues.of(who.profile).get(APPS));
+  const saved = (await peer.remote.queues()).find(
+    ({ profile, device }) => profile === who.profile && device === APPS,
+  )?.queue;
   const songs = await songsOf(call, saved?.songs ?? []);
 
   const here = new Set<string>(songs.map(({ id }) => id));

@@ -8,6 +8,9 @@ import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { NamedProfile, Profile } from '../base/profile.ts';
 
+/** Writes of queues and of places take turns, because a change of a queue reads and saves places. */
+export const QUEUES_TURN = 'queues';
+
 export type Repeat = (typeof REPEATS)[number];
 
 export interface QueueEntry extends Listed {
@@ -100,7 +103,11 @@ export interface QueueOwner {
   readonly device: DeviceId;
 }
 
-export type OwnedQueue = QueueOwner & { readonly queue: Queue };
+export interface OwnedQueue extends QueueOwner {
+  readonly queue: Queue;
+  /** True if this computer couldn't store its latest playback, and holds that in memory. */
+  readonly isUnsaved?: boolean;
+}
 
 export interface QueueChange {
   readonly who: NamedProfile;

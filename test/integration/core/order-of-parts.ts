@@ -45,7 +45,6 @@ t.test('a peer stops its services, hands over its roles, says goodbye, and then 
   const session = await core.session();
   const steps = [
     ['alarms', features.alarms.alarmClock, 'stop'],
-    ['bookmarks', core.autoBookmarks, 'stop'],
     ['uploads', features.uploads.uploads, 'stop'],
     ['backups', core.userDataOnDisks, 'stop'],
     ['handover', session, 'handOver'],

@@ -28,8 +28,6 @@ const connect = (id: DeviceId, person: string): (() => void) =>
 
 /** Anna's places, as each chapter's number and the minute in it. */
 async function places(): Promise<string[]> {
-  await peer.core.autoBookmarks.changed();
-  // An earlier check may still be writing its place.
   await settled(peer);
   const saved = await peer.core.people(({ bookmarks }) => bookmarks.of(profileNamed('Anna').profile));
   return saved.map(({ song, positionMs }) => `${songs.indexOf(song) + 1}:${Math.floor(positionMs / 60_000)}`).sort();

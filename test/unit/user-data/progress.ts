@@ -1,7 +1,9 @@
 // A person's progress in books and podcasts: what counts as finished, which late places are accepted, and backups.
 import t from 'tap';
-import type { SongId } from '../../../lib/ids.ts';
-import { type Place, savePlaces } from '../../../peer/playback/progress.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
+import type { Report } from '../../../lib/playback/progress.ts';
+import { bookmarksJson } from '../../../peer/playback/bookmarks-json.ts';
+import { progressOf, recordingOf, saveProgress } from '../../../peer/library/progress.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { backupOf, linesOf, restore } from '../../fixtures/backups/backups.ts';
@@ -23,26 +25,41 @@ const library = libraryWith(files);
 const idOf = (title: string): SongId => files.find(({ tags }) => tags.title === title)?.song ?? audioNamed(title);
 const titleOf = (song: SongId): string | undefined => library.song(song)?.title;
 
-const place = (title: string, positionMs: number): Place => ({ song: idOf(title), positionMs });
-const mark = (title: string, isFinished: boolean): Place => ({ ...place(title, 0), isFinished });
-const late = (heard: Place, minutesAgo: number): Place => ({ ...heard, ageMs: minutesAgo * MINUTE_MS, isLate: true });
+const place = (title: string, positionMs: number): Report => ({
+  recording: recordingOf(idOf(title), library)!,
+  positionMs,
+});
+const mark = (title: string, isFinished: boolean): Report => ({ ...place(title, 0), isFinished });
+const late = (heard: Report, minutesAgo: number): Report => ({ ...heard, lateByMs: minutesAgo * MINUTE_MS });
+const markBook = (isFinished: boolean): Report[] => ['One', 'Two', 'Three'].map((title) => mark(title, isFinished));
 
 function house(options: Partial<PeopleInMemoryOptions> = {}) {
   const clock = { wall: 1e12 };
   const here = peopleInMemory({ knowsSong: () => true, onError: t.error, wall: () => clock.wall, ...options });
   const { people } = here;
+  const json = (who: typeof ANNA) => bookmarksJson(who.profile, { people, library });
 
   return {
     ...here,
     clock,
     /** Saves places, and then lets ten minutes pass. */
-    async save(places: readonly Place[], who = ANNA): Promise<void> {
-      await savePlaces(who, places, { people, library });
+    async save(places: readonly Report[], who = ANNA): Promise<void> {
+      await saveProgress(who, { people, library }, (progress) => progress.addAll(places));
       await people.settled();
       clock.wall += 10 * MINUTE_MS;
     },
-    bookmarks: (who = ANNA) => people.bookmarks.of(who.profile).map((one) => [titleOf(one.song), one.positionMs]),
-    finished: (who = ANNA) => people.finished.of(who.profile).map(({ song }) => titleOf(song)),
+    bookmarks: (who = ANNA) => json(who).bookmarks.map((one) => [titleOf(one.songIds[0] as SongId), one.positionMs]),
+    finished: (who = ANNA) => json(who).finished.map(({ songIds }) => titleOf(songIds[0] as SongId)),
+    jump: () => json(ANNA).bookmarks[0]?.jump,
+    /** Where the book or podcast of this file continues, and its minutes left. */
+    continues(title = 'One'): string {
+      const progress = progressOf(ANNA.profile, { people, library });
+      const recordings = progress.partsOf(place(title, 0).recording);
+      const { at, parts, leftMs } = progress.in(recordings);
+      return at < 0
+        ? 'finished'
+        : `${titleOf(recordings[at]!.id as SongId)} ${parts[at]!.heardMs / MINUTE_MS}, ${leftMs / MINUTE_MS} left`;
+    },
   };
 }
 
@@ -54,22 +71,83 @@ t.test('a part that is heard to its end is finished, until it is heard again for
   t.same([finished(), bookmarks()], [['Two', 'One'], []]);
 
   await save([place('One', 3_000)]);
-  t.same([finished(), bookmarks()], [['Two', 'One'], [['One', 0]]], 'a false start changes only the current part');
+  t.same([finished(), bookmarks()], [['Two', 'One'], [['One', 3_000]]], 'a false start changes only the current part');
 
   await save([place('One', 50_000)]);
   t.same([finished(), bookmarks()], [['Two'], [['One', 50_000]]]);
 });
 
 t.test('a finished book starts over from the part that is heard again, but a podcast does not', async (t) => {
-  const { save, finished } = house();
+  const { save, continues } = house();
   await save(['One', 'Two', 'Three', 'Other', 'Monday', 'Tuesday'].map((title) => mark(title, true)));
-  await save([place('Two', 50_000), place('Monday', 50_000)]);
-  t.same(finished().sort(), ['One', 'Other', 'Tuesday']);
+  await save([place('One', 2_000), place('Monday', 2_000)]);
+  t.same([continues(), continues('Monday')], ['finished', 'finished'], 'a false start changes nothing');
+
+  await save([place('Two', MINUTE_MS), place('Monday', MINUTE_MS)]);
+  t.same([continues(), continues('Monday')], ['Two 1, 19 left', 'Monday 1, 9 left']);
 });
 
-t.test('marking as unfinished resets a recording, and ordinary or unknown songs store nothing', async (t) => {
+t.test('a book that was begun in the middle is finished at its end, but a podcast has episodes left', async (t) => {
+  const { save, continues } = house();
+  await save([place('Three', END_MS), place('Tuesday', END_MS)]);
+  t.same([continues(), continues('Monday')], ['finished', 'Monday 0, 10 left']);
+});
+
+t.test('taking back Mark as finished returns to the place, and keeps what was heard', async (t) => {
+  const { save, continues, finished, bookmarks } = house();
+  await save([place('One', END_MS), place('Two', 5 * MINUTE_MS)]);
+  await save(markBook(true));
+  t.same([continues(), bookmarks()], ['finished', []]);
+
+  await save(markBook(false));
+  t.same([continues(), finished()], ['Two 5, 15 left', ['One']]);
+});
+
+t.test('a move of more than five minutes remembers where it came from, also through a search', async (t) => {
+  const { save, jump } = house();
+  await save([place('Two', 4 * MINUTE_MS)]);
+  await save([place('Two', 5 * MINUTE_MS)]);
+  t.equal(jump(), undefined);
+
+  await save([place('One', 0)]);
+  await save([{ ...place('Three', MINUTE_MS), isJump: true }]);
+  await save([place('Three', 2 * MINUTE_MS)]);
+  t.same(jump(), { song: idOf('Two'), positionMs: 5 * MINUTE_MS, landedMs: MINUTE_MS, isLong: true });
+});
+
+t.test('after a clock was far ahead, every later place and finish still wins', async (t) => {
+  const { save, continues, clock } = house();
+  clock.wall += 400 * 24 * 60 * MINUTE_MS;
+  await save([place('One', END_MS)]);
+  clock.wall = 1e12;
+  await save([place('Three', MINUTE_MS)]);
+  t.equal(continues(), 'Three 1, 9 left');
+});
+
+for (const [what, atHome, away, expected] of [
+  ['an earlier place', place('One', 2 * MINUTE_MS), place('One', 9 * MINUTE_MS), 'One 9, 21 left'],
+  ['an earlier finish', place('One', END_MS), place('One', 9 * MINUTE_MS), 'One 9, 21 left'],
+  ['an earlier place, if it is a finish', place('Three', MINUTE_MS), place('Three', END_MS), 'finished'],
+] as const) {
+  t.test(`after a split, what was heard last beats ${what} from the busier computer`, async (t) => {
+    const desktop = house();
+    const laptop = house({ self: 'b'.repeat(32) as PeerId });
+    for (let i = 0; i < 5; i++) await desktop.save([place('Three', END_MS), place('One', MINUTE_MS)]);
+    await desktop.save([atHome]);
+    laptop.clock.wall = desktop.clock.wall;
+    await laptop.save([away]);
+
+    const [fromDesktop, fromLaptop] = [desktop, laptop].map(({ store }) => store.all());
+    laptop.receive(fromDesktop!);
+    desktop.receive(fromLaptop!);
+    await Promise.all([laptop.people.settled(), desktop.people.settled()]);
+    t.same([laptop.continues(), desktop.continues()], [expected, expected]);
+  });
+}
+
+t.test('marking as unfinished resets a recording, and ordinary songs store nothing', async (t) => {
   const { save, bookmarks, finished, written } = house();
-  await save([mark('Song', true), place('Song', 50_000), place('Gone', 50_000), mark('One', false)]);
+  await save([mark('Song', true), place('Song', 50_000), mark('One', false)]);
   t.same(written.flat(), []);
 
   await save([mark('One', true), place('Two', 50_000)]);
@@ -138,7 +216,12 @@ t.test("a backup and a person's export restore what is finished, and leave later
   const own = await backupOf(old, ANNA);
   t.same(
     linesOf(own).filter(({ type }) => type === 'finished'),
-    ['One', 'Two'].map((title) => ({ type: 'finished', profile: 'anna', song: idOf(title), finishedAtMs: 1e12 })),
+    ['One', 'Two'].map((title, i) => ({
+      type: 'finished',
+      profile: 'anna',
+      song: idOf(title),
+      finishedAtMs: 1e12 + i,
+    })),
   );
 
   const fresh = house();

@@ -3,6 +3,7 @@ import { mock } from 'node:test';
 import t, { type Test } from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { bookmarksJson } from '../../../peer/playback/bookmarks-json.ts';
 import { queuePageJson, toQueuesJson } from '../../../peer/playback/queue-json.ts';
 import type { Viewer } from '../../../peer/user-data/viewer.ts';
 import { anna, annasQueue, song } from '../../fixtures/parts/annas-queue.ts';
@@ -13,7 +14,10 @@ const openPage = await webPage(
   ...['away', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),
   ...['live', 'session', 'this-device', 'visibility'].map((name) => `api/${name}.ts`),
   'components/toast.tsx',
+  'state/downloads/places.ts',
 );
+
+type Web = Awaited<ReturnType<typeof openPage>>;
 
 const HOUR_MS = 3_600_000;
 const recording = (title: string, albumId: string, genre: string, durationMs = HOUR_MS) =>
@@ -27,8 +31,9 @@ const SONGS = new Map([...BOOK, ...EPISODES, ...MUSIC, DJ_SET].map((one) => [one
 const library = { songs: { getPlayable: async (ids: readonly string[]) => ids.map((id) => SONGS.get(id) ?? null) } };
 
 async function playing(t: Test, songs: readonly SongJson[], start: object = {}) {
-  const { remote, clock } = annasQueue(t, {
-    songOf: (id) => ({ durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
+  const { remote, clock, withPeople, ...house } = annasQueue(t, {
+    wall: () => Date.now(),
+    songOf: (id) => ({ id, durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
   });
   /** The time that the device has spent asleep, during which the page's steady clock stood still. */
   let sleptMs = 0;
@@ -47,6 +52,15 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/time') return Response.json({ houseMs: clock.now });
     if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
+    if (path === '/api/bookmarks' && method === 'POST') {
+      await remote.savePlaces(anna, body);
+      web.changes.playing.value += 1;
+      return Response.json({});
+    }
+    if (path === '/api/bookmarks') {
+      const stores = { people: await withPeople((people) => people), library: await house.library() };
+      return Response.json(bookmarksJson(anna.profile, stores));
+    }
     if (method === 'POST' && path.startsWith('/api/queues/')) {
       if (!(network.dropsRenewals && body.ifBeganAtMs)) await change(body);
       return Response.json({});
@@ -73,8 +87,10 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
       await queues();
       await change(update);
       web.changes.playing.value += 1;
+      web.changes.ownBookmarks.value += 1;
       await pass();
     },
+    listenElsewhere: (positionMs: number) => remote.savePlaces(anna, { places: [{ song: song('one'), positionMs }] }),
     async sleep(ms: number) {
       sleptMs += ms;
       mock.timers.setTime(Date.now() + ms);
@@ -119,7 +135,7 @@ t.test('after steps, a few seconds of listening make a new place to return to', 
 });
 
 for (const [name, songs, to, expected] of [
-  ['a long jump in a DJ set can be undone', [DJ_SET], 302, 'set 1'],
+  ['a long jump in a DJ set can be undone', [DJ_SET], 302, 'set 0'],
   ['a jump of five minutes offers no Undo', BOOK, 301, 'one 301'],
   ['a jump in a song offers no Undo', MUSIC, 500, 'a 500'],
 ] as const) {
@@ -139,6 +155,37 @@ t.test('a jump from the lock screen can be undone once the page is visible', asy
   web.isVisible.value = true;
   web.undoToast();
   t.equal(place(), 'one 1001');
+});
+
+t.test('a jump that another remote has made can be undone here', async (t) => {
+  const { web, place, changeElsewhere } = await playing(t, BOOK, { seconds: 1_000 });
+  await changeElsewhere({ positionMs: 3_000_000 });
+  t.equal(place(), 'one 3001');
+  web.undoToast();
+  t.equal(place(), 'one 1001');
+});
+
+for (const [how, start] of Object.entries({
+  Resume: (web: Web) => web.toggle(),
+  'Play on the book': (web: Web) => web.playSongs(BOOK),
+  'picking the file': (web: Web) => web.playSongs(BOOK, { at: 0 }),
+})) {
+  t.test(`${how} continues at a later place, of which the page hasn't heard yet`, async (t) => {
+    const { web, place, stored, listenElsewhere } = await playing(t, BOOK, { seconds: 100 });
+    web.toggle();
+    await pass();
+    await listenElsewhere(2_000_000);
+    start(web);
+    await pass(5_000);
+    t.same([place(), (await stored()).positionMs], ['one 2005', 2_005_000]);
+  });
+}
+
+t.test('the next episode continues where it was left', async (t) => {
+  const { web, place, stored } = await playing(t, EPISODES, { at: 1, seconds: 481 });
+  web.playSongs(EPISODES, { at: 0, seconds: 3_590 });
+  await pass(15_000);
+  t.same([place(), Math.round((await stored()).positionMs / 1_000)], ['Tuesday 487', 487]);
 });
 
 t.test("a book doesn't inherit shuffle or repeat from music, and their keys leave it alone", async (t) => {

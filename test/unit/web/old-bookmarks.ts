@@ -37,7 +37,7 @@ t.test('a position that 0.8 saved away from home is sent once, with its time', a
 
 t.test('it still applies while the computer has 0.8, and is sent after the upgrade', async (t) => {
   const { web, computer } = await upgradedPhone(t, { takesPlaces: false });
-  t.equal(web.resumeSeconds({ id: 'storm' }), 80);
+  t.equal(web.progressIn([]).marksOf('storm').bookmark.positionMs, 80_000);
 
   computer.takesPlaces = true;
   await web.syncBookmarks();

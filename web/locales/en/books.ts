@@ -8,6 +8,7 @@ export const books = {
   episodeList: 'Episodes',
   continue: 'Continue',
   playAgain: 'Play again',
+  markedFinished: 'Marked as finished',
   markFinished: 'Mark as finished',
   markUnfinished: 'Mark as not finished',
   like: 'Like this book',

@@ -8,6 +8,7 @@ export const books: Texts['books'] = {
   episodeList: 'Episodios',
   continue: 'Continuar',
   playAgain: 'Volver a escuchar',
+  markedFinished: 'Marcado como terminado',
   markFinished: 'Marcar como terminado',
   markUnfinished: 'Marcar como no terminado',
   like: 'Me gusta este libro',

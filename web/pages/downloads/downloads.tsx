@@ -13,7 +13,8 @@ import { withChanges } from '../../state/downloads/library/playlists.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { PlayButtons } from '../../widgets/library/play-button.tsx';
+import { isBook } from '../../state/library/book-progress.ts';
+import { PlayButton, PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
@@ -28,6 +29,12 @@ const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && 
 function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
   const { done, failed, total } = progressOf(list);
   const source = { href: list.href, name: list.name };
+  const isOneBook = list.href.startsWith('/albums/') && isBook(list.songs);
+  const playing = { isInRow: true, source, disabled: done === 0 };
+  const play = (isShuffled: boolean): void => playSongs(list.songs, { source, isShuffled });
+  const size = isOneBook
+    ? common.length(list.songs.reduce((sum, song) => sum + song.durationMs, 0))
+    : common.songs(total);
   const remove = async (): Promise<void> => {
     await active.remove(list.href);
     showToast(words.removed, isConnected.peek() && !list.isGone ? () => active.add(source) : undefined);
@@ -52,18 +59,13 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
           </a>
         </h2>
         <p class="soft">
-          {done === total ? `${downloadedLabel()} · ${common.songs(total)}` : words.progress(done, total)}
+          {done === total ? `${downloadedLabel()} · ${size}` : words.progress(done, total)}
           {failed > 0 && ` · ${words.failed(failed)}`}
         </p>
         {list.isGone && <p>{words.gone}</p>}
         {done < total && <progress aria-label={list.name} value={done} max={total} />}
         <div class="line wrap actions">
-          <PlayButtons
-            isInRow
-            source={source}
-            disabled={done === 0}
-            play={(isShuffled) => playSongs(list.songs, { source, isShuffled })}
-          />
+          {isOneBook ? <PlayButton {...playing} play={() => play(false)} /> : <PlayButtons {...playing} play={play} />}
           {done < total && (failed > 0 || active.isFull.value) && (
             <Button {...needsComputer(() => active.retry())}>{words.retry}</Button>
           )}

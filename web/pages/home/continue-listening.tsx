@@ -7,7 +7,7 @@ import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isAudiobook } from '../../state/player/bookmarks.ts';
-import { progressOf } from '../../state/library/book-progress.ts';
+import { listeningMs, progressOf } from '../../state/library/book-progress.ts';
 import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { hasName, profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
@@ -122,11 +122,11 @@ async function contextOf(place: QueueJson): Promise<Context> {
 /** The time left in the whole book, of which the queue may hold only a part. */
 function TimeLeft({ albumId }: { readonly albumId: string }) {
   const { album, tracks = [] } = useQuery('GET /api/albums/:id', { params: { id: albumId } }).value.value ?? {};
-  const { leftMs, speed } = progressOf(tracks);
+  const { leftMs } = progressOf(tracks);
   return (
     <p class="go-on-left soft">
       {album && leftMs > 0 && <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
-      {album && (leftMs > 0 ? common.timeLeft(leftMs / speed) : common.finished)}
+      {album && (leftMs > 0 ? common.timeLeft(listeningMs(leftMs)) : common.finished)}
     </p>
   );
 }

@@ -11,7 +11,7 @@ import { Cover } from '../../components/cover.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
-import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
+import { progressIn, toRecording } from '../../state/player/bookmarks.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { albumPage as words, books, lookup } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
@@ -60,10 +60,7 @@ function Buttons({ album, tracks }: AlbumPageJson) {
 
 function Music({ album, tracks }: AlbumPageJson) {
   const source = sourceOf(album);
-  const play = (isShuffled: boolean): void => {
-    const songs = withoutHidden(tracks);
-    playSongs(songs, { source, isShuffled, ...(!isShuffled && resumeChapter(songs)) });
-  };
+  const play = (isShuffled: boolean): void => playSongs(withoutHidden(tracks), { source, isShuffled });
   return (
     <>
       <AlbumBy album={album} count={common.songs(album.songs)} />
@@ -79,8 +76,8 @@ function Music({ album, tracks }: AlbumPageJson) {
 const discOf = (track: TrackJson | undefined): number => Math.max(track?.disc ?? 1, 1);
 
 function TimeLeft({ song }: { readonly song: TrackJson }) {
-  const heardMs = resumeSeconds(song) * 1000;
-  if (heardMs === 0 || heardMs >= song.durationMs) return null;
+  const heardMs = progressIn([song]).resumeMsOf(toRecording(song));
+  if (heardMs === 0) return null;
   return <span class="soft small">{words.minutesLeft(Math.ceil((song.durationMs - heardMs) / 60_000))}</span>;
 }
 

@@ -6,7 +6,7 @@ import { Icon } from '../../components/icon.tsx';
 import { books as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { playBook, sourceOf } from '../../widgets/library/album-play.ts';
-import { progressOf } from '../../state/library/book-progress.ts';
+import { listeningMs, progressOf } from '../../state/library/book-progress.ts';
 import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { AlbumBy } from './album-facts.tsx';
@@ -21,7 +21,7 @@ export function Book({ album, tracks, children }: AlbumPageJson & { readonly chi
   const isWaiting = onlyFile !== undefined && !value && !error;
 
   const progress = progressOf(tracks);
-  const { leftMs, isBegun, isLoaded, areEpisodes, speed } = progress;
+  const { leftMs, isBegun, isLoaded, areEpisodes } = progress;
   const chapters = chaptersOf(tracks, progress, value?.chapters);
   const count = areEpisodes ? words.episodes(tracks.length) : chapters.length > 1 && words.chapters(chapters.length);
   const place = isBegun && chapters.length > 1 ? chapters.find(({ isCurrent }) => isCurrent) : undefined;
@@ -32,7 +32,7 @@ export function Book({ album, tracks, children }: AlbumPageJson & { readonly chi
       {isBegun && (
         <p class="book-progress line">
           {leftMs === 0 ? <Icon name="check" /> : <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
-          <span>{leftMs === 0 ? common.finished : common.timeLeft(leftMs / speed)}</span>
+          <span>{leftMs === 0 ? common.finished : common.timeLeft(listeningMs(leftMs))}</span>
           <span class="soft cut" dir="auto">
             {place?.title}
           </span>

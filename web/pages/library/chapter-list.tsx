@@ -14,7 +14,7 @@ import { common, player, songMenu } from '../../locales/texts.ts';
 import { isPlaying } from '../../state/player/now.ts';
 import { seek, toggle } from '../../state/player/player.ts';
 import { playBook } from '../../widgets/library/album-play.ts';
-import type { BookProgress } from '../../state/library/book-progress.ts';
+import { type BookProgress, listeningMs } from '../../state/library/book-progress.ts';
 import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { ROW_PIXELS } from '../../widgets/song-list/song-grid.tsx';
 import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
@@ -39,13 +39,13 @@ function play({ song, startMs, isCurrent }: Chapter, { album, tracks, progress }
   if (!isPlaying.peek()) toggle();
 }
 
-function detailOf({ song, durationMs, heardMs, isFinished }: Chapter, { areEpisodes, speed }: BookProgress): VNode {
+function detailOf({ song, durationMs, heardMs, isFinished }: Chapter, { areEpisodes }: BookProgress): VNode {
   const leftMs = durationMs - heardMs;
   const isBegun = heardMs > 0 && !isFinished;
   const texts = [
     isSongOutOfReach(song) && common.notDownloaded,
     areEpisodes && song.date && calendarDay(song.date),
-    isFinished ? common.finished : isBegun ? common.timeLeft(leftMs / speed) : common.length(durationMs),
+    isFinished ? common.finished : isBegun ? common.timeLeft(listeningMs(leftMs)) : common.length(durationMs),
   ];
 
   return (

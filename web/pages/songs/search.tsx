@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
+import { playInItsBook } from '../../widgets/library/album-play.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
@@ -129,7 +130,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
               <a href={`/songs?${new URLSearchParams({ q: query })}`}>{words.allOf(number(total))}</a>
             )}
           </div>
-          <SongList songs={songs} source={source} marked={query} />
+          <SongList songs={songs} source={source} marked={query} playElsewhere={playInItsBook} />
         </section>
       )}
       {albums.length > 0 && (

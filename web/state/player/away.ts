@@ -15,8 +15,8 @@ import { preloadModules } from '../../components/lazy-module.ts';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { freeQueueId, isUsedElsewhere, snapshotOf } from '../../../lib/playback/homecoming.ts';
-import { isPodcastGenre } from '../../../lib/playback/resumable.ts';
-import { isFinished, isResumable, resumeChapter, resumeSeconds, syncBookmarks } from './bookmarks.ts';
+import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
+import { isResumable, queuePlaces, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import * as now from './now.ts';
@@ -41,10 +41,10 @@ function isInResumable(): boolean {
   return song !== undefined && isResumable(song);
 }
 
-/** A peer would take a replayed position in a book for one that is being heard now, and bookmark it. */
+/** A peer would take a replayed move in a book for one that is being made now, and save its place. */
 const forReplay = (update: Update): Update =>
-  isInResumable() && update.positionMs !== undefined
-    ? { ...update, playing: false, positionMs: undefined, placeAtMs: undefined }
+  isInResumable() && (update.positionMs ?? update.playing) !== undefined
+    ? { positionMs: 0, ...update, playing: false, ...NOT_HEARD_NOW }
     : update;
 
 /** Applies an update locally, and notes it for replay. Its devices are left out, since someone may be using them by the
@@ -75,10 +75,12 @@ function record({ devices: _devices, ...update }: Update): void {
 function leave(): void {
   if (queueSync.isDetached) return;
 
+  queuePlaces();
   const waiting = queueSync.detach(record);
   // A radio can't start without a computer, and a new list makes earlier updates pointless.
   const possible = waiting.filter(({ songs }) => songs?.length !== 0);
   const start = possible.findLastIndex(({ songs }) => songs !== undefined);
+
   const wasRemote = !playsHere.peek();
   const song = current.peek();
   const takesOver = isPlaying.peek() && possible.some(({ playing }) => playing) && song !== undefined && canPlay(song);
@@ -122,38 +124,13 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
   return queueSync.update({ repeat: repeat.peek(), sleep: timer });
 }
 
-/** Moves a paused book to the place that the peers have, because the person may have listened at home since.
- *  @returns whether it has moved */
-function moveToLatestPlace(): boolean {
-  const song = current.peek();
-  if (song === undefined || isPlaying.peek() || !isResumable(song) || !isMine(shown.peek())) return false;
-
-  const list = queue.peek();
-  const parts = list.entries.filter((entry) => entry.song.albumId === song.albumId);
-  const latest = song.genre.some(isPodcastGenre) ? undefined : resumeChapter(parts.map((entry) => entry.song));
-  const part = latest && parts[latest.at];
-  const index = part ? list.entries.indexOf(part) : list.index;
-  const seconds = resumeSeconds(part?.song ?? song);
-
-  const hasPlace = part !== undefined || seconds > 0 || isFinished(song);
-  const isThere = index === list.index && Math.abs(seconds - now.position.peek()) < 1;
-  if (!hasPlace || isThere) return false;
-
-  now.quietly(() => {
-    queue.value = { ...list, index };
-    now.playTracker.begin(current.peek(), false);
-    now.begin(seconds, { paused: true });
-  });
-  return true;
-}
-
 /** Follows the peers again. The player's tab sends what it has played or changed, unless it rejoins their queue. */
 const comeHome = oneAtATime(async () => {
   if (!queueSync.isDetached) return;
   // After a restart, the list is only complete once the downloads have been read.
   if (unsent.peek()) await (offline.ready ?? preloadModules().then(() => offline.ready));
-  // The bookmarks are sent first, or the queue's position would make them look outdated.
-  if (isInResumable()) await syncBookmarks().catch(console.warn);
+  // The places are sent first, or the queue's position would make them look outdated.
+  await syncBookmarks().catch(console.warn);
 
   const sentAt = performance.now();
   const all = await api('GET /api/queues');
@@ -166,12 +143,8 @@ const comeHome = oneAtATime(async () => {
   const home = all.find((one) => isSame(one, shown.peek()));
   const isStillThere = home?.playing === true && home.devices.includes(device);
   const rejoins = isStillThere && (unsent.peek() === undefined || (!hasChosen && isUsedElsewhere(home, device)));
-  const isAsLeft = home?.song?.id === current.peek()?.id && !isUsedElsewhere(home, device);
-
-  const maySend = isPlayerTab.peek() && !rejoins;
   const hasChanged = isPlaying.peek() || unsent.peek() !== undefined;
-  const hasMoved = maySend && (hasChanged || isAsLeft) && moveToLatestPlace();
-  const hasNews = maySend && (hasChanged || hasMoved);
+  const hasNews = isPlayerTab.peek() && !rejoins && hasChanged;
 
   const sent = hasNews ? sendHome(all, home, timer) : queueSync.attach();
   [missed, hasChosen] = [[], false];

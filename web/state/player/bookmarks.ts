@@ -1,9 +1,12 @@
-// This person's positions in long recordings and audiobooks, and which of them are finished. The peers save them. Away
-// from home this browser does, and sends them later. The API calls a position that is sent a "place".
+// This browser's copy of the person's places in books and long recordings. The peers save places from the queue's
+// reports. This page notes them too, so that it is up to date at once, and sends those that no peer has heard of.
 import { computed, effect, signal } from '@preact/signals';
 import type { BookmarkJson, FinishedJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { isAudiobookGenre, LONG_MS, START_MS } from '../../../lib/playback/resumable.ts';
+import { type KnownBookmark, knownProgress, marksById, recordingOfSong } from '../../../lib/playback/known-progress.ts';
+import { isFinished, openBookmark } from '../../../lib/playback/marks.ts';
+import type { Progress } from '../../../lib/playback/progress.ts';
+import { hasPlace, isAudiobookGenre, type Recording } from '../../../lib/playback/resumable.ts';
 import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
@@ -11,21 +14,22 @@ import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, permanentName, profile, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
+import type { Place } from '../../storage/outbox.ts';
 
 const STORED = 'bookmarks';
 
 interface Entry {
   readonly songIds: readonly string[];
-  /** True if it was made away from home. It applies until a computer has received it, or reports a newer one. */
+  /** True if this browser noted it. It applies until a computer has received it, or reports a newer one. */
   readonly isLocal?: boolean;
 }
 
-interface Bookmark extends Entry, Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs'> {
-  /** True once a local bookmark has been put into the outbox, which release 0.8 and earlier didn't do. */
+interface Bookmark extends Entry, Omit<KnownBookmark, 'songIds'>, Pick<BookmarkJson, 'audiobook'> {
+  /** Missing from a local bookmark that release 0.8 or earlier has stored, and never sent. */
   readonly isQueued?: boolean;
 }
 
-type Finished = Entry & Pick<FinishedJson, 'finishedAtMs'>;
+type Finished = Entry & FinishedJson;
 
 interface Saved {
   readonly listener: string;
@@ -44,7 +48,11 @@ const byId = <T extends Entry>(all: readonly T[]): ReadonlyMap<string, T> =>
   new Map(all.flatMap((entry) => entry.songIds.map((id) => [id, entry] as const)));
 
 const bookmarks = computed(() => byId(own.value.all));
-const finishes = computed(() => byId(own.value.finished));
+const marks = computed(() => marksById(own.value.all, own.value.finished));
+export const latestBookmark = computed<KnownBookmark | undefined>(() => own.value.all[0]);
+
+/** The places that were noted since the peers last had all of the queue's updates. */
+const unconfirmed = new Map<string, Place>();
 
 const timeOf = (entry: Bookmark | Finished | undefined): number =>
   entry === undefined ? 0 : 'finishedAtMs' in entry ? entry.finishedAtMs : entry.changedAtMs;
@@ -57,23 +65,61 @@ function save(all: readonly Bookmark[], finished: readonly Finished[]): void {
   store(STORED, JSON.stringify(saved.peek()));
 }
 
-/** The time for a local entry, which must be the latest even if this device's clock is behind. */
-const nextTime = (): number => Math.max(Date.now(), timeOf(own.peek().all[0]) + 1, timeOf(own.peek().finished[0]) + 1);
+export const isAudiobook = (song: SongJson | undefined): boolean =>
+  bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some(isAudiobookGenre) ?? false;
 
-export const isResumable = (song: SongJson): boolean => isAudiobook(song) || song.durationMs >= LONG_MS;
+export const toRecording = (song: SongJson): Recording => recordingOfSong(song, isAudiobook(song));
 
-/** Notes the position in a long recording or an audiobook while no peer can, by the rules that a peer follows. */
-export function bookmarkLocally(song: SongJson, positionMs: number): void {
-  const audiobook = isAudiobook(song);
-  const hasBegun = positionMs >= START_MS;
-  if (!isResumable(song) || !(hasBegun || audiobook)) return;
+export const isResumable = (song: SongJson): boolean => hasPlace(toRecording(song));
 
-  const { all, finished } = own.peek();
-  const ids = new Set([song.id]);
-  const resumeMs = hasBegun ? positionMs : (bookmarks.peek().get(song.id)?.resumeMs ?? 0);
-  const bookmark = { songIds: [song.id], resumeMs, audiobook, changedAtMs: nextTime(), isLocal: true };
-  save([{ ...bookmark, isQueued: true }, ...without(all, ids)], hasBegun ? without(finished, ids) : finished);
-  offline.places?.add({ song: song.id, positionMs: resumeMs, at: Date.now() });
+/** The person's progress in these songs. An effect that calls this follows its changes. */
+export function progressIn(songs: readonly SongJson[]): Progress {
+  // The page may know only some files of a book, and its new places must beat the stamps of all of them.
+  const { all, finished } = own.value;
+  const now = Math.max(Date.now(), timeOf(all[0]) + 1, timeOf(finished[0]) + 1);
+  return knownProgress(marks.value, songs.map(toRecording), now);
+}
+
+/** Stores what has changed in a `progressIn` these songs. */
+function keep({ changed }: Progress, songs: readonly SongJson[]): void {
+  const all: Bookmark[] = [];
+  const finished: Finished[] = [];
+
+  for (const [id, marked] of [...changed].reverse()) {
+    const entry = { songIds: [id], isLocal: true };
+    const open = openBookmark(marked);
+    if (open) {
+      const audiobook = isAudiobook(songs.find((song) => song.id === id));
+      const { positionMs: resumeMs, at: changedAtMs, jump } = open;
+      all.push({ ...entry, resumeMs, changedAtMs, audiobook, isQueued: true, ...(jump && { jump }) });
+    }
+
+    const { bookmark, finishedAt } = marked;
+    const place = bookmark && !open && { positionMs: bookmark.positionMs, changedAtMs: bookmark.at };
+    if (finishedAt !== undefined) finished.push({ ...entry, finishedAtMs: finishedAt, ...(place && { place }) });
+  }
+  save([...all, ...without(own.peek().all, changed)], [...finished, ...without(own.peek().finished, changed)]);
+}
+
+/** Notes the places that were added to a `progressIn` these songs. */
+export function notePlaces(progress: Progress, songs: readonly SongJson[], heardAt = Date.now()): void {
+  if (progress.changed.size === 0) return;
+
+  keep(progress, songs);
+  for (const [i, [song, marked]] of [...progress.changed].entries()) {
+    const positionMs = openBookmark(marked)?.positionMs ?? songs.find(({ id }) => id === song)?.durationMs ?? 0;
+    // The times only have to keep the order.
+    unconfirmed.set(song, { song, positionMs, at: heardAt + i + 1 - progress.changed.size });
+  }
+}
+
+/** Call this once the peers have all of the queue's updates, from which they save the same places. */
+export const confirmPlaces = (): void => unconfirmed.clear();
+
+/** Puts the noted places into the outbox, because their updates may never arrive. */
+export function queuePlaces(): void {
+  for (const place of unconfirmed.values()) offline.places?.add(place);
+  unconfirmed.clear();
 }
 
 /** Queues the positions that an earlier release saved only in this browser. The next sync would otherwise take them for
@@ -89,48 +135,32 @@ export function queueOldBookmarks(): void {
   save(marked, finished);
 }
 
-/** Marks recordings as finished or unfinished. Either way they lose their bookmarks. */
-export async function setFinished(songs: readonly SongJson[], isFinished: boolean): Promise<void> {
-  const places = songs.filter(isResumable).map(({ id }) => ({ song: id, positionMs: 0, isFinished }));
-  if (places.length === 0) return;
+/** Saves what the person has asked for outside the player, such as a mark. */
+export async function savePlaces(places: readonly Omit<Place, 'at'>[], songs: readonly SongJson[] = []): Promise<void> {
   if (isConnected.peek()) return void (await api('POST /api/bookmarks', { body: { profile: profile.peek(), places } }));
 
-  const { all, finished } = own.peek();
-  const ids = new Set(places.map(({ song }) => song));
-  const added = isFinished ? [...ids].map((id) => ({ songIds: [id], finishedAtMs: nextTime(), isLocal: true })) : [];
-  save(without(all, ids), [...added.reverse(), ...without(finished, ids)]);
-  for (const place of places) offline.places?.add({ ...place, at: Date.now() });
+  const progress = progressIn(songs);
+  const recordings = new Map(songs.map((song) => [song.id, toRecording(song)]));
+  progress.addAll(
+    places.flatMap(({ song, ...place }) =>
+      recordings.has(song) ? { ...place, recording: recordings.get(song) as Recording } : [],
+    ),
+  );
+  keep(progress, songs);
+
+  // A pause in the same moment came first.
+  const at = Date.now() + 1;
+  for (const place of places) offline.places?.add({ ...place, at });
 }
 
-/** Whether this person has heard a recording to its end. An effect that calls this follows the changes. */
-export const isFinished = (song: SongJson): boolean => finishes.value.has(song.id);
+export const setFinished = (songs: readonly SongJson[], finished: boolean): Promise<void> =>
+  savePlaces(
+    songs.filter(isResumable).map(({ id }) => ({ song: id, positionMs: 0, isFinished: finished })),
+    songs,
+  );
 
-/** A song's starting position for this person; 0 for ordinary songs. An effect that calls this follows the
- *  bookmarks. */
-export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
-
-export const isAudiobook = (song: SongJson | undefined): boolean =>
-  bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some(isAudiobookGenre) ?? false;
-
-/** The part and position at which an audiobook continues: where the person stopped, or in the next unfinished part.
- *  Undefined for music, and for a book that isn't begun or is finished. Effects that call it follow the changes. */
-export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
-  const parts = new Map(songs.flatMap((song, i) => (isAudiobook(song) ? [[song.id, i] as const] : [])));
-  const indexOf = (entry: Entry | undefined): number =>
-    parts.get(entry?.songIds.find((id) => parts.has(id)) ?? '') ?? -1;
-  const bookmark = own.value.all.find((entry) => indexOf(entry) >= 0);
-  const finish = own.value.finished.find((entry) => indexOf(entry) >= 0);
-
-  let at = indexOf(bookmark);
-  if (timeOf(finish) > timeOf(bookmark)) {
-    const last = indexOf(finish);
-    const unfinished = songs.flatMap((song, i) => (isFinished(song) ? [] : i));
-    at = unfinished.find((i) => i > last) ?? unfinished[0] ?? -1;
-  }
-
-  const song = songs[at];
-  return song && { at, seconds: resumeSeconds(song) };
-}
+/** An effect that calls this follows the changes. */
+export const hasFinished = (song: SongJson): boolean => isFinished(marks.value.get(song.id) ?? {});
 
 /** Sends the positions that were saved away from home, and then reads what the peers have. */
 export async function syncBookmarks(): Promise<void> {
@@ -139,8 +169,10 @@ export async function syncBookmarks(): Promise<void> {
   const { bookmarks: all, finished = [] } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
   const known = byId([...finished, ...all]);
   // A local entry that hasn't been sent yet overrides the computer's, unless that is newer.
-  const isWaiting = (entry: Bookmark | Finished): boolean =>
-    !areAllSent && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
+  const isWaiting = (entry: Bookmark | Finished): boolean => {
+    const [id = ''] = entry.songIds;
+    return entry.isLocal === true && (!areAllSent || unconfirmed.has(id)) && timeOf(entry) > timeOf(known.get(id));
+  };
 
   const local = own.peek().all.filter(isWaiting);
   const localFinished = own.peek().finished.filter(isWaiting);
@@ -159,5 +191,5 @@ effect(() => {
 // A bookmarked recording may have got a better file, or another genre.
 effect(() => {
   void changes.catalog.value;
-  if (bookmarks.peek().size + finishes.peek().size > 0 && hasAccess.peek()) read();
+  if (marks.peek().size > 0 && hasAccess.peek()) read();
 });

@@ -1,13 +1,9 @@
 // Does a peer's work on the queue while no peer is reachable. The player's commands make all other edits themselves.
 import { computed, effect, untracked } from '@preact/signals';
-import type { SongJson } from '../../../lib/api/songs.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
-import { isAtEnd, isInCredits } from '../../../lib/playback/resumable.ts';
-import { SPEED_MAX } from '../../../lib/playback/speed.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
-import { bookmarkLocally, resumeSeconds, setFinished } from './bookmarks.ts';
 import { isTurnedOff } from './explicit.ts';
 import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
 import {
@@ -15,9 +11,9 @@ import {
   engine,
   playTracker,
   isPlaying,
-  jumps,
+  moveInQueue,
+  noteHeard,
   reportPosition,
-  position,
   queue,
   queueSync,
   saveInBrowser,
@@ -40,13 +36,9 @@ const SLEEP_CHECK_MS = 500;
 /** A phone may close the page without notice, so the position is saved this often. */
 const SAVE_MS = 3_000;
 
-/** The position that was last saved, unless the player has jumped since. */
-let lastHeard: { readonly song: SongJson; readonly positionMs: number } | undefined;
-
 /** Applies the parts of an update that a peer would handle, such as the sleep timer and shuffling.
  *  @returns true if the order is now a random one, which a peer could not repeat */
-export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, playing, positionMs }: Update): boolean {
-  if (playing === false && positionMs !== undefined) notePause(positionMs);
+export function applyLocally({ insert, shuffle, songs, sleep: timer, ended }: Update): boolean {
   if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
   else if (timer && !timer.afterSong) sleep.value = null;
   if (ended !== undefined && !isPlaying.peek()) stopAfterSong();
@@ -71,11 +63,12 @@ export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, play
 /** Gets ready for the next song, or for the first one if the queue has run out. */
 function stopAfterSong(): void {
   const list = queue.peek();
-  const index = indexAfter(list, repeat.peek(), { isSkipped }) ?? indexAfter(list, 'all', { isSkipped }) ?? list.index;
-  queue.value = { ...list, index };
+  const following = indexAfter(list, repeat.peek(), { isSkipped });
+  const index = following ?? indexAfter(list, 'all', { isSkipped }) ?? list.index;
+  const seconds = moveInQueue(following === undefined ? 'end' : 'next', { list: { ...list, index } });
   if (sleep.peek()?.atMs === null) sleep.value = null;
   playTracker.begin(current.peek(), false);
-  showPosition(current.value ? resumeSeconds(current.value) : 0);
+  showPosition(seconds);
   reportPosition();
 }
 
@@ -105,46 +98,17 @@ function whenAway(isDue: () => boolean, work: () => void): void {
 }
 
 function savePosition(): void {
-  const song = current.peek();
-  if (song === undefined || isConnected.peek()) return;
-  const positionMs = Math.max(0, Math.round(engine.position * 1000));
   unsent.value ??= 'place';
   saveInBrowser();
-  if (!isPlaying.peek()) return;
-
-  lastHeard = { song, positionMs };
-  if (!isAtEnd(positionMs, song.durationMs)) bookmarkLocally(song, positionMs);
-}
-
-/** Notes where the listener has paused, or has moved to during a pause. */
-function notePause(positionMs: number): void {
-  const song = current.peek();
-  if (song === undefined || isAtEnd(positionMs, song.durationMs)) return;
-  if (positionMs !== Math.round(resumeSeconds(song) * 1000)) bookmarkLocally(song, positionMs);
-}
-
-/** A recording is finished if the player leaves it near its end, for another one or for its own start. */
-function noteFinish(): void {
-  if (lastHeard === undefined) return;
-  const { song, positionMs } = lastHeard;
-  lastHeard = undefined;
-
-  const hasLeft = current.peek()?.id !== song.id || position.peek() === 0;
-  if (hasLeft && !isConnected.peek() && isInCredits(positionMs + SPEED_MAX * SAVE_MS, song.durationMs))
-    setFinished([song], true).catch(console.warn);
+  noteHeard();
 }
 
 /** Installs the offline work: saving the position, adding more songs, skipping stalled ones, and the sleep timer. */
 export function runLocalQueue(): void {
-  jumps.subscribe(noteFinish);
-
   effect(() => {
     if (isConnected.value || !isPlaying.value) return undefined;
     const timer = setInterval(savePosition, SAVE_MS);
-    return () => {
-      clearInterval(timer);
-      if (state.peek() === 'paused') savePosition();
-    };
+    return () => clearInterval(timer);
   });
 
   whenAway(

@@ -4,6 +4,7 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
+import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
 import { pausesOnFailure } from '../../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { handover } from '../../api/machines.ts';
@@ -18,7 +19,15 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, EngineEvent, Playable, PlayOptions, State } from '../engine/types.ts';
-import { isAudiobook, isResumable } from './bookmarks.ts';
+import {
+  isAudiobook,
+  isResumable,
+  notePlaces,
+  progressIn,
+  queuePlaces,
+  syncBookmarks,
+  toRecording,
+} from './bookmarks.ts';
 import { crossfadeInto } from './crossfade.ts';
 import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
 import { PlayTracker } from './play-tracker.ts';
@@ -28,7 +37,7 @@ import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import type { PlayerPosition, ReportOptions } from './position-reports.ts';
 import { QueueSync, type RemoteQueue } from './queue-sync.ts';
-import { activeDevices, playsHere, playsInGroup, shown } from './shared-queue.ts';
+import { activeDevices, isMine, playsHere, playsInGroup, shown } from './shared-queue.ts';
 import { reportSyncError } from './report-sync-error.ts';
 import { bookSpeed, followSpeed } from './speed.ts';
 import { StandstillWatch } from './standstill.ts';
@@ -82,6 +91,7 @@ let failuresInRow = 0;
 let currentGainDb = 0;
 /** The last known position, also in a hidden page. The engine forgets its own when a song fails. */
 let lastSeconds = 0;
+let lastHeardAt = 0;
 
 const playable = (song: SongJson, gainDb: number): Playable => ({
   id: song.id,
@@ -169,6 +179,49 @@ export function placeNow(): PlayerPosition | undefined {
   return entry && { entry, seconds: secondsNow(), isPlaying: isPlaying.peek() };
 }
 
+interface MoveOptions extends Partial<Pick<Move<queues.Entry>, 'playing' | 'positionMs'>> {
+  /** The list afterwards. Default: the same. */
+  readonly list?: queues.Queue;
+  /** The position at which the current song is left. Default: the engine's. */
+  readonly fromSeconds?: number;
+  /** Default: now. */
+  readonly heardAt?: number | undefined;
+}
+
+/** Every move in the queue goes through this. The core decides where it starts, and which places the page notes. The
+ *  peers decide again when it is reported, because they may know of a later place.
+ *  @returns the position to start at, in seconds */
+export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOptions = {}): number {
+  const { list = queue.peek(), playing = isPlaying.peek(), positionMs, fromSeconds = secondsNow(), heardAt } = options;
+  const song = current.peek();
+  const isOwn = isMine(shown.peek());
+  const songs = [...new Map([...list.entries, ...queue.peek().entries].map((one) => [one.song.id, one.song])).values()];
+  const progress = isOwn || cause === 'list' || cause === 'pick in list' ? progressIn(songs) : undefined;
+
+  const before = {
+    recording: song && toRecording(song),
+    positionMs: fromSeconds * 1000,
+    playing: isPlaying.peek(),
+    isHeard: isOwn,
+  };
+  const context = { progress, recordingOf: (entry: queues.Entry) => toRecording(entry.song) };
+  const { index, reached, elsewhere, ...start } = movePlayhead(before, { list, cause, positionMs, playing }, context);
+
+  const isCertain = positionMs !== undefined || queueSync.isDetached;
+  if (reached && isCertain && !elsewhere) progress?.add(reached);
+  if (progress) notePlaces(progress, songs, heardAt);
+  if (queueSync.isDetached) queuePlaces();
+
+  if (list !== queue.peek() || index !== list.index) queue.value = { ...list, index };
+  return start.positionMs / 1000;
+}
+
+/** Notes the position that is being heard here, or at which the sound has just stopped. */
+export function noteHeard(heardAt?: number): void {
+  const song = current.peek();
+  if (song && isResumable(song) && playsHere.peek()) moveInQueue('none', { positionMs: secondsNow() * 1000, heardAt });
+}
+
 export function saveInBrowser(): void {
   const seconds = placeNow()?.seconds ?? 0;
   keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds, repeat: repeat.peek(), sleep: sleep.peek() });
@@ -203,9 +256,13 @@ function onStateChange(event: EventOf<'state'>): void {
     failuresInRow = 0;
     playTracker.goOn(engine.position);
   }
+  if (wasPlaying && event.state === 'paused' && !isQuiet) noteHeard();
   // A group isn't told, because a browser that blocks autoplay must not pause the other rooms.
   if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) reportPositionInTurn();
 }
+
+/** The position at which the engine has left the current song. */
+const secondsAtEnd = (): number => (failuresInRow > 0 ? lastSeconds : (current.peek()?.durationMs ?? 0) / 1000);
 
 /** Moves the queue on when the engine has started the next song by itself. */
 function onNextSong(event: EventOf<'song'>): void {
@@ -215,14 +272,19 @@ function onNextSong(event: EventOf<'song'>): void {
   const index = queues.indexAfter(queue.value, repeat.value, {
     isSkipped: (song) => song.id !== event.song.id && isSkipped(song),
   });
-  if (index !== undefined) queue.value = { ...queue.value, index };
+  const list = { ...queue.value, index: index ?? queue.value.index };
+  const seconds = moveInQueue('next', { list, fromSeconds: secondsAtEnd() });
   playTracker.begin(current.value, false);
-  showPosition(0);
+  if (seconds > 0 || queue.value.index !== list.index) quietly(() => begin(seconds));
+  else showPosition(0);
   reportPositionInTurn({ isNext: true });
 }
 
 function onQueueEnd(): void {
-  if (playsHere.peek()) playTracker.end();
+  if (playsHere.peek()) {
+    playTracker.end();
+    moveInQueue('none', { fromSeconds: secondsAtEnd(), positionMs: secondsAtEnd() * 1000 });
+  }
   showPosition(0);
   // The peer decides what follows: a song that was added at the last moment, or a pause.
   const ended = queues.currentOf(queue.peek())?.id;
@@ -291,6 +353,9 @@ function pauseAfterSleep(): void {
 
   // The pause isn't reported yet, because someone may have listened further on another device.
   quietly(() => engine.pause());
+  noteHeard(lastHeardAt);
+  queuePlaces();
+  syncBookmarks().catch(console.warn);
   saveInBrowser();
   queueSync.checkAfterSleep();
 }
@@ -309,6 +374,7 @@ function pollEngine(): void {
   pauseAfterSleep();
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
     lastSeconds = engine.position;
+    lastHeardAt = Date.now();
     playTracker.look(engine.position);
     queueSync.correct(engine.position);
   }
@@ -334,7 +400,11 @@ isVisible.subscribe(showProgress);
 // After a failover, someone may reopen the page from the new computer, which may not know the position yet.
 handover.subscribe((isNew) => isNew && !queueSync.isDetached && reportPosition());
 
-addEventListener('pagehide', saveInBrowser);
+addEventListener('pagehide', () => {
+  if (isPlaying.peek()) noteHeard();
+  queuePlaces();
+  saveInBrowser();
+});
 
 // --- following the shared queue
 

@@ -10,8 +10,8 @@ import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import { withAllowed } from './explicit.ts';
-import { isLeftOutOfShuffle } from './hidden-songs.ts';
-import { isAudiobook, resumeSeconds } from './bookmarks.ts';
+import { isAmong, isLeftOutOfShuffle } from './hidden-songs.ts';
+import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
 import {
   begin,
   current,
@@ -19,8 +19,7 @@ import {
   playTracker,
   isPlaying,
   reportPosition,
-  placeNow,
-  position,
+  moveInQueue,
   queue,
   queueSync,
   quietly,
@@ -35,59 +34,68 @@ import type { Update } from './queue-updates.ts';
 import { isMine, playsHere, shown, activeDevices } from './shared-queue.ts';
 import { queueSpeed, rememberSpeed, restoreSpeed } from './speed.ts';
 import { unlessInUse } from './takeover.ts';
-import { noteJump, type PlaceInQueue } from './undo-jump.ts';
+import { offerUndoOfJumps } from './undo-jump.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';
 
 /** Music that is already playing may wait for a computer, but a song that needs one doesn't start without it. */
 const isRefused = (song: SongJson): boolean => isSkipped(song) || (state.peek() === 'idle' && !canPlay(song));
 
-function jumpTo(index: number | undefined): void {
+/** A second in an entry of the queue. */
+export interface PlaceInQueue {
+  readonly entry: queues.Entry;
+  readonly seconds: number;
+}
+
+function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick'): void {
   const target = queue.value.entries[index ?? -1];
   if (index === undefined || target === undefined) return;
   if (isRefused(target.song)) return sayNotDownloaded();
 
-  const origin = placeNow();
-  const seconds = resumeSeconds(target.song);
   const opensBook = isAudiobook(target.song) && !isAudiobook(current.peek());
   // The songs that were added by hand stay next in line, unless the jump goes to the next song anyway.
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
-  queue.value = queues.withUpdate(queue.value, { index, keepAdded });
+  const seconds = moveInQueue(cause, { list: queues.withUpdate(queue.value, { index, keepAdded }), playing: true });
   playTracker.begin(current.value, true);
-  begin(seconds);
-  reportPosition({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
+  quietly(() => begin(seconds));
+
+  // Only the next file of a book starts anywhere else than at its own bookmark.
+  const isChosen = cause === 'next' && seconds === 0 && toRecording(target.song).kind === 'part';
+  const start = keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined;
+  reportPosition({ isJump: true, isPicked: true, isChosen }, start);
   if (opensBook && repeat.peek() === 'one') setRepeat('off');
-  noteJump(origin, { entry: target, seconds }, goTo);
 }
 
-/** Goes to a place, which is a second in an entry of the queue, without starting or pausing playback. */
-function goTo({ entry, seconds }: PlaceInQueue): void {
-  const { entries, index: from } = queue.peek();
-  const isSameSong = current.peek()?.id === entry.song.id;
-  // The entries have new ids if the list was started again since the place was noted.
-  const index = isSameSong ? from : entries.findIndex(({ song }) => song.id === entry.song.id);
-  // The page only holds a part of a long queue.
-  if (index < 0)
-    return void queueSync.update({ entry: entry.id, song: entry.song.id, positionMs: Math.round(seconds * 1000) });
+/** Goes to a place that the listener chose, without starting or pausing playback. */
+export function jumpToPlace({ entry, seconds }: PlaceInQueue): void {
+  const list = queue.peek();
+  const index = indexOfEntry(list.entries, entry.id);
+  const isSameEntry = index === list.index;
+  moveInQueue('none', { list: isSameEntry ? list : { ...list, index }, positionMs: seconds * 1000 });
 
-  if (isSameSong) {
+  if (isSameEntry) {
     engine.seek(seconds);
     showPosition(seconds);
   } else {
-    queue.value = { ...queue.peek(), index };
     playTracker.begin(current.peek(), false);
     quietly(() => begin(seconds, { paused: !isPlaying.peek() }));
   }
-  reportPosition({ isJump: true });
+  reportPosition({ isJump: true, isChosen: true });
 }
 
-/** Goes to a place that the listener chose, and offers Undo if it is far away. */
-export function jumpToPlace(place: PlaceInQueue): void {
-  const origin = placeNow();
-  goTo(place);
-  noteJump(origin, place, goTo);
-}
+offerUndoOfJumps(({ song, positionMs }, landedIn) => {
+  const { entries, index, before } = queue.peek();
+  const entryOf = (ids: readonly string[]) => entries.find((one) => isAmong(one.song, new Set(ids)));
+  const entry = entryOf([song]);
+
+  const landing = entryOf(landedIn)?.song;
+  const isInPlayer = isMine(shown.peek()) && landing !== undefined && landing.albumId === current.peek()?.albumId;
+  if (!isInPlayer) savePlaces([{ song, positionMs }], entry && [entry.song]).catch(showError);
+  else if (entry) jumpToPlace({ entry, seconds: positionMs / 1000 });
+  // The page only holds a part of a long queue.
+  else void queueSync.update({ index: before + index, song, positionMs });
+});
 
 /** New music plays on the devices that the player shows. It plays on this one instead if each of those is offline, or
  *  is a browser that has long been paused. */
@@ -101,13 +109,13 @@ let choices = 0;
 export const latestChoice = (): number => choices;
 
 export interface Start {
-  /** Index of the first song to play. Default: the first one, or any one if the list is shuffled. */
+  /** The song that the listener chose. Default: the first, any in a shuffled list, or where a book continues. */
   readonly at?: number | undefined;
   readonly source?: SourceUpdate | undefined;
   /** Default: as the last list, except that a book plays in order. */
   readonly isShuffled?: boolean;
   /** The starting position in that song. Default: the listener's bookmark. */
-  readonly seconds?: number;
+  readonly seconds?: number | undefined;
   /** Fetches the ids of the songs that follow, for a list that is too long to wait for. */
   readonly rest?: () => Promise<readonly string[]>;
 }
@@ -152,11 +160,7 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
   if (!requested.some(canPlay)) return sayNotDownloaded();
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
-    const origin = placeNow();
     const firstEntry = startList(songs, start);
-    const entry = queues.currentOf(queue.peek());
-    if (entry) noteJump(origin, { entry, seconds: position.peek() }, goTo);
-
     start.rest?.().then((rest) => {
       if (choice !== choices || rest.length === 0) return;
       void queueSync.update({
@@ -192,28 +196,40 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const list = queues.withUpdate(before, isShuffled && !shufflesHere ? firstOnly : update, songs);
 
   const { name = '', href = '', isLibrary = false } = source ? withShortHref(source) : {};
-  queue.value = {
-    ...queues.EMPTY,
-    entries: list.entries,
-    index: list.index,
-    source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
-  };
+  const isChosen = start.seconds !== undefined;
+  const isPicked = isChosen || isShuffled || start.at !== undefined;
+  const seconds = moveInQueue(isPicked ? 'pick in list' : 'list', {
+    list: {
+      ...queues.EMPTY,
+      entries: list.entries,
+      index: list.index,
+      source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
+    },
+    positionMs: start.seconds === undefined ? undefined : start.seconds * 1000,
+    playing: true,
+  });
 
   playTracker.begin(current.value, true);
   quietly(() => {
     queueSync.showOwn();
     chooseDevices();
     restoreSpeed();
-    begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
+    begin(seconds);
   });
 
-  const how = { devices: activeDevices.value, isJump: true };
+  const how = { devices: activeDevices.value, isJump: true, isChosen, isPicked };
   if (shufflesHere) {
     for (const update of snapshotOf(queue.peek()).updates) void queueSync.update(update);
     reportPosition(how, { index: 0, repeat: repeat.peek() });
     return firstEntry;
   }
-  reportPosition(how, { ...update, ...(source && { source: withShortHref(source) }) });
+
+  const whole = { ...update, ...(source && { source: withShortHref(source) }) };
+  const first = queues.currentOf(queue.peek());
+  // A book is loaded and then resumed, which leaves it to the peers where it continues.
+  if (!isPicked && first && isResumable(first.song))
+    void queueSync.update({ ...whole, index: Math.max(0, ids.indexOf(first.song.id)), playing: false });
+  reportPosition(how, whole);
   return firstEntry;
 }
 
@@ -261,14 +277,18 @@ export function toggle(): void {
     return jumpTo(queues.indexAfter(queue.value, repeat.value, { isSkipped }) ?? queue.value.index);
 
   chooseDevices();
-  if (state.value === 'idle') begin(position.value);
-  else engine.resume();
+  const paused = { song: current.peek(), seconds: secondsNow() };
+  const seconds = moveInQueue('none', { playing: true });
+  const hasMoved = current.peek() !== paused.song || Math.abs(seconds - paused.seconds) >= 1;
+  if (current.peek() !== paused.song) playTracker.begin(current.peek(), false);
+  quietly(() => (state.peek() === 'idle' || hasMoved ? begin(seconds) : engine.resume()));
   reportPosition({ devices: activeDevices.value, isJump: true, isToggle: true });
   // In a group, the seek makes this device start in sync with the others.
   if (engine.wanted() !== undefined) engine.seek(engine.position);
 }
 
-export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }));
+export const next = (): void =>
+  jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }), 'next');
 
 /** After this many seconds, Previous restarts the current song. */
 export const RESTART_SECONDS = 3;

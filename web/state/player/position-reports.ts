@@ -9,6 +9,7 @@ import {
   secondsAt,
   type Timeline,
 } from '../../../lib/playback/follower.ts';
+import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { device, isPlayerTab } from '../../api/this-device.ts';
 import { isTimed, networkNow } from '../../api/time.ts';
@@ -36,6 +37,12 @@ export interface ReportOptions {
   readonly devices?: readonly string[];
   /** True if all devices have to seek. */
   readonly isJump?: boolean;
+  /** True if the position is where the listener has gone, as opposed to where this page takes their place to be. */
+  readonly isChosen?: boolean;
+  /** True if the listener has picked the entry, and left the position to their place in it. */
+  readonly isPicked?: boolean;
+  /** True if the page has only now noticed that it stopped playing a while ago. */
+  readonly isLate?: boolean;
   /** True if someone only paused or resumed. A remote control then leaves the position to the devices. */
   readonly isToggle?: boolean;
   /** True if the next song started by itself. A pause that someone has pressed meanwhile stays. */
@@ -92,11 +99,14 @@ export function reportOf(
   };
 
   // A peer that is given no time uses its own.
-  const where = {
-    ...(start ?? { entry: entry.id, song: entry.song.id }),
-    positionMs,
-    ...(isTimed() && { placeAtMs }),
-  };
+  const when = isTimed() ? { placeAtMs } : {};
+  const which = start ?? { entry: entry.id, song: entry.song.id };
+  const wasHeard = before?.playing === true && before.entry === entry.id && !options.isLate && !options.isPicked;
+  // This page may not know the listener's latest place in a book, so it only names one that was heard or chosen here.
+  const isKnown = !isResumable(entry.song) || wasHeard || options.isChosen || isNext;
+  let where: Update = { ...which, positionMs, ...when };
+  if (!isKnown && playing) where = options.isPicked ? { ...which, ...when } : when;
+  else if (!isKnown) where = { ...where, ...NOT_HEARD_NOW };
 
   const change = isToggle && !playsHere.peek() ? { playing } : { ...where, ...((!isNext || mayBeLost) && { playing }) };
   const update = {

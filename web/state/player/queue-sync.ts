@@ -12,6 +12,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
+import { confirmPlaces } from './bookmarks.ts';
 import { Handoff } from './handoff.ts';
 import {
   correctionFor,
@@ -78,6 +79,7 @@ export class QueueSync {
   readonly #updates = new QueueUpdates({
     isPlayer: () => playsHere.peek(),
     onSent: (hasDropped) => {
+      confirmPlaces();
       // A press that failed is taken back, even if no peer answers any more.
       if (hasDropped && !this.#local && this.#fetched && isShown(this.#fetched.page)) this.#apply(this.#fetched.page);
       this.#refresh();
@@ -89,6 +91,8 @@ export class QueueSync {
     const deviceList = computed(() => onlineDevices.value?.join());
     effect(() => {
       void [changes.playing.value, reconnections.value, profile.value, deviceList.value];
+      // A paused queue follows its owner's place.
+      void [changes.ownBookmarks.value, changes.ownFinished.value];
       if (!hasAccess.value) return;
       if (this.#updates.isEmpty) this.#refresh();
       else void this.#updates.send();
@@ -225,7 +229,8 @@ export class QueueSync {
     if (response === undefined) return isListed ? undefined : this.#leave(owner);
 
     const page = { entries: before?.entries ?? [], ...response };
-    const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id, page.speed]);
+    const { version, length, source, next, speed, playing, positionMs } = page;
+    const state = JSON.stringify([stateOf(page), version, length, source, next?.id, speed, playing || positionMs]);
     const isNew = state !== this.#fetched?.state;
     this.#fetched = { page, state };
     if (isNew) this.#apply(page);
@@ -288,7 +293,7 @@ export class QueueSync {
     if (!page.playing) {
       // A queue that has missed its renewal counts as paused, although nobody has paused it.
       const hasMissedRenewal = before?.playing && page.renewedAtMs && page.renewedAtMs === before.renewedAtMs;
-      return hasMissedRenewal ? own : undefined;
+      return hasMissedRenewal && own.isPlaying ? own : undefined;
     }
     if (page.devices.length > 1) return undefined;
     return this.#hasSlept ? own : undefined;
@@ -300,7 +305,7 @@ export class QueueSync {
     const own = this.#positionOverruling(page);
     this.#applied = page;
     this.#hasSlept = false;
-    if (own && own.isPlaying !== page.playing) return this.report(own);
+    if (own && own.isPlaying !== page.playing) return this.report(own, { isLate: !own.isPlaying });
 
     const before = this.#timeline;
     const now = networkNow();
@@ -336,7 +341,7 @@ export class QueueSync {
     const others = queue.devices.filter((id) => id !== device);
     const position = this.#player.position();
     const knowsPosition = others.length === 0 && position?.entry.id === queue.entry && isShown(queue);
-    if (knowsPosition) this.report({ ...position, isPlaying: false });
+    if (knowsPosition) this.report({ ...position, isPlaying: false }, { isLate: true });
     else void this.#updates.add(queue, others.length > 0 ? { devices: others } : { playing: false });
   }
 }

@@ -1,11 +1,12 @@
 // Actions for a whole album.
 import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
-import { isBook, progressOf } from '../../state/library/book-progress.ts';
-import { resumeChapter } from '../../state/player/bookmarks.ts';
+import { showError } from '../../components/toast.tsx';
+import { isBook } from '../../state/library/book-progress.ts';
 import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
@@ -17,33 +18,36 @@ export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source =
 
 /** A chapter to start with, in place of the listener's place in the book. */
 interface Chosen {
-  readonly song?: TrackJson;
+  readonly song?: TrackJson | undefined;
   readonly seconds?: number | undefined;
 }
 
-/** A book plays in its order. Its hidden files are left out, unless the listener chose one. */
-function bookRequest(source: Source, tracks: readonly TrackJson[], chosen: Chosen = {}): PlayRequest {
-  const { song = tracks[Math.max(0, progressOf(tracks).at)], seconds } = chosen;
+/** An album or book plays in its order. Its hidden files are left out, unless the listener chose one. */
+function albumRequest(source: Source, tracks: readonly TrackJson[], chosen: Chosen = {}): PlayRequest {
+  const { song, seconds } = chosen;
   const wanted = new Set(withoutHidden(tracks));
   const songs = tracks.filter((one) => one === song || wanted.has(one));
-  return { songs, source, isShuffled: false, at: songs.indexOf(song as TrackJson), seconds };
+  return { songs, source, isShuffled: false, at: song && songs.indexOf(song), seconds };
 }
 
 export function playBook(album: AlbumJson, tracks: readonly TrackJson[], chosen?: Chosen): void {
-  const { songs, ...start } = bookRequest(sourceOf(album), tracks, chosen);
+  const { songs, ...start } = albumRequest(sourceOf(album), tracks, chosen);
   playSongs(songs, start);
 }
 
 /** Plays an album of which only the cover is on the page. */
-export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
+export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>, first?: SongJson): Promise<void> =>
   playWhenLoaded(
-    readList(sourceOf(album).href, 'GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
-      if (isBook(tracks)) return bookRequest(sourceOf(album), tracks);
-
-      const songs = withoutHidden(tracks);
-      return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
-    }),
+    readList(sourceOf(album).href, 'GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) =>
+      albumRequest(sourceOf(album), tracks, { song: tracks.find(({ id }) => id === first?.id) }),
+    ),
   );
+
+/** Plays a book from one of its files on. @returns undefined for music */
+export function playInItsBook(song: SongJson): Promise<void> | undefined {
+  if (!song.albumId || !isBook([song])) return undefined;
+  return playAlbum({ id: song.albumId, name: song.album ?? '' }, song).catch(showError);
+}
 
 export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;

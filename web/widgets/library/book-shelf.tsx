@@ -5,6 +5,7 @@ import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { common, home } from '../../locales/texts.ts';
+import { listeningMs } from '../../state/library/book-progress.ts';
 import { AlbumTile } from './album-tile.tsx';
 import './book-shelf.css';
 
@@ -19,7 +20,7 @@ export function BookTile({ book }: { readonly book: AlbumJson }): VNode {
   const { leftMs, durationMs } = book;
   if (!leftMs) return <AlbumTile album={book} detail={leftMs === 0 ? common.finished : undefined} />;
   return (
-    <AlbumTile album={book} detail={common.timeLeft(leftMs)}>
+    <AlbumTile album={book} detail={common.timeLeft(listeningMs(leftMs))}>
       <HeardBar leftMs={leftMs} durationMs={durationMs} />
     </AlbumTile>
   );

@@ -28,6 +28,8 @@ interface SongListProps<T extends SongJson> {
   readonly songs: readonly T[];
   /** The songs to queue, if the page has more than it lists. */
   readonly queue?: readonly T[];
+  /** Plays a song in another list than this one. @returns undefined to play it in this one */
+  readonly playElsewhere?: (song: T) => Promise<void> | undefined;
   readonly source: Source;
   /** The second line of a row. Default: the artists, in rows with a cover. */
   readonly detail?: (song: T) => ComponentChildren;
@@ -51,6 +53,7 @@ interface Listed<T> {
 
 export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
   const { songs, queue = songs, source, detail, isNumbered = false, heading, marked, more, columns } = props;
+  const { playElsewhere } = props;
   const items = useMemo((): List<Listed<T>>['items'] => {
     const all = songs.map((song, index) => ({ song, key: `${index} ${song.id}` }));
     if (all.length <= SHORT_MAX || heading) return all;
@@ -64,7 +67,7 @@ export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
     marked,
     keyOf: ({ key }) => key,
     songOf: ({ song }) => song,
-    onPlay: ({ song }) => playFrom(queue, song, source),
+    onPlay: ({ song }) => void (playElsewhere?.(song) ?? playFrom(queue, song, source)),
     detail: ({ song }) => detail?.(song),
     more: ({ song }) => more?.(song),
     heading: ({ song }, index) => heading?.(song, index),

@@ -1,0 +1,152 @@
+// Reads and saves a person's places in books and other long recordings. The rules are in lib/playback/progress.ts.
+import type { SongId } from '../../lib/ids.ts';
+import { type Bookmark, type Marks, openBookmark, stampOf } from '../../lib/playback/marks.ts';
+import { Progress, type StoredProgress } from '../../lib/playback/progress.ts';
+import { type Recording, recordingWith } from '../../lib/playback/resumable.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import { isAudiobook } from '../../storage/library/audiobooks.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { inPlayingOrder } from '../../storage/library/track-order.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { Change } from '../replication/transaction.ts';
+import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
+import { BOOKMARK } from '../user-data/bookmark.ts';
+import type { People } from '../user-data/user-data.ts';
+
+type Places = Pick<People, 'bookmarks' | 'finished'>;
+type Songs = Pick<Library, 'album' | 'recordings' | 'song'>;
+
+export interface Stores {
+  readonly people: Places;
+  readonly library: Songs;
+}
+
+export function toRecording(song: LibrarySong, library: Pick<Library, 'recordings'>): Recording {
+  const album = song.album?.of;
+  return recordingWith({
+    id: library.recordings.idOf(song.id),
+    durationMs: song.durationMs,
+    isSpoken: isAudiobook(song),
+    genres: song.genres.map(({ text }) => text),
+    album: album?.isOthers ? undefined : album?.id,
+  });
+}
+
+/** @returns undefined for a station, and for a song that the library doesn't have */
+export function recordingOf(id: SongId | undefined, library: Songs): Recording | undefined {
+  const song = id && library.song(id);
+  return song && toRecording(song, library);
+}
+
+/** Finishing a recording removes its bookmark, and hearing it again removes its finish. Such a removal has no stamp,
+ *  so it may have covered something that was heard later on another computer. That still counts, unless both marks
+ *  were removed. */
+export function marksOf({ bookmarks, finished }: Places, profile: Profile, song: SongId): Marks {
+  const bookmark = bookmarks.greatest(profile, song);
+  const finish = finished.greatest(profile, song);
+  const counts = (one: typeof bookmark | typeof finish, other: typeof one): boolean =>
+    one !== undefined && (!one.isRemoved || (other?.isRemoved === false && one.stamp > other.stamp));
+
+  const fields = counts(bookmark, finish) ? bookmark?.fields : undefined;
+  return {
+    bookmark: fields && {
+      positionMs: fields.positionMs,
+      at: fields.changedAt,
+      jump: BOOKMARK.readLater(fields, 'jump'),
+    },
+    finishedAt: counts(finish, bookmark) ? finish?.stamp : undefined,
+    removedAt: Math.max(bookmark?.stamp ?? 0, finish?.stamp ?? 0),
+  };
+}
+
+/** The recordings that have a bookmark or a finish, the greatest stamp first. */
+export function markedRecordings(people: Places, profile: Profile): { readonly song: SongId; readonly marks: Marks }[] {
+  const songs = new Set([...people.bookmarks.of(profile), ...people.finished.of(profile)].map(({ song }) => song));
+  const all = [...songs].map((song) => ({ song, marks: marksOf(people, profile, song) }));
+  return all.sort((a, b) => stampOf(b.marks) - stampOf(a.marks));
+}
+
+export type OpenBookmark = Bookmark & {
+  readonly song: SongId;
+  readonly comment: string;
+  readonly createdAt: WallClock;
+};
+
+/** The bookmarks that no finish has replaced, the greatest stamp first. */
+export function openBookmarks(people: Places, profile: Profile): OpenBookmark[] {
+  return markedRecordings(people, profile).flatMap(({ song, marks }) => {
+    const bookmark = openBookmark(marks);
+    const { comment = '', createdAt = 0 } = people.bookmarks.greatest(profile, song)?.fields ?? {};
+    return bookmark ? { ...bookmark, song, comment, createdAt } : [];
+  });
+}
+
+/** Remembers what it reads, so it is only good for one request. */
+class StoredPlaces implements StoredProgress {
+  readonly #profile: Profile;
+  readonly #stores: Stores;
+  readonly #marks = new Map<string, Marks>();
+  readonly #parts = new Map<string, readonly Recording[]>();
+
+  constructor(profile: Profile, stores: Stores) {
+    this.#profile = profile;
+    this.#stores = stores;
+  }
+
+  marksOf(id: string): Marks {
+    const marks = this.#marks.get(id) ?? marksOf(this.#stores.people, this.#profile, id as SongId);
+    this.#marks.set(id, marks);
+    return marks;
+  }
+
+  partsOf(recording: Recording): readonly Recording[] {
+    const { library } = this.#stores;
+    const album = recording.book === undefined ? undefined : library.album(recording.book);
+    if (album === undefined) return [recording];
+
+    const parts =
+      this.#parts.get(album.id) ??
+      inPlayingOrder(album.songs)
+        .map((song) => toRecording(song, library))
+        .filter(({ book }) => book !== undefined);
+    this.#parts.set(album.id, parts);
+    return parts;
+  }
+}
+
+export const progressOf = (profile: Profile, stores: Stores): Progress =>
+  new Progress(new StoredPlaces(profile, stores), stores.people.bookmarks.now());
+
+/** The writes for what has changed in a person's progress. Removals go first, so that two computers can't each cover
+ *  the other's new mark. @param comment a music app's comment for the bookmarks */
+export async function changesOf(
+  profile: Profile,
+  progress: Progress,
+  { people, comment }: { readonly people: Places; readonly comment?: string | undefined },
+): Promise<readonly Change[]> {
+  const { bookmarks, finished } = people;
+  const changes: Change[] = [];
+
+  for (const [id, { bookmark, finishedAt }] of progress.changed) {
+    const song = id as SongId;
+    if (finishedAt !== finished.timeOf(profile, song))
+      changes.push(...(await finished.changesFor(profile, song, finishedAt ?? null)));
+    if (bookmark?.at !== bookmarks.get(profile, song)?.changedAt)
+      changes.push(...(await bookmarks.changesFor(profile, song, bookmark ? { ...bookmark, comment } : null)));
+  }
+  return [...changes.filter(({ value }) => value === null), ...changes.filter(({ value }) => value !== null)];
+}
+
+/** Changes a person's progress in one write. */
+export function saveProgress(
+  who: NamedProfile,
+  stores: Stores & { readonly comment?: string | undefined },
+  change: (progress: Progress) => void,
+): Promise<Acknowledgement> {
+  return stores.people.bookmarks.update(who, () => {
+    const progress = progressOf(who.profile, stores);
+    change(progress);
+    return changesOf(who.profile, progress, stores);
+  });
+}

@@ -1,0 +1,63 @@
+// Connects queues to their owners' places in books and long recordings, by the rules in lib/playback.
+import type { SongId } from '../../lib/ids.ts';
+import type { Playhead } from '../../lib/playback/playhead.ts';
+import type { Progress } from '../../lib/playback/progress.ts';
+import type { Recording } from '../../lib/playback/resumable.ts';
+import { type StartContext, startOf } from '../../lib/playback/start.ts';
+import type { Change } from '../replication/transaction.ts';
+import { PARTY, type Profile } from '../user-data/base/profile.ts';
+import type { OwnedQueue, Queue, QueueEntry } from '../user-data/queues/queue.ts';
+import type { QueuePosition } from './position.ts';
+import { changesOf, progressOf, recordingOf, type Stores } from '../library/progress.ts';
+
+/** Everyone's places for the duration of one request, with the changes that it makes. */
+export class QueuePlaces {
+  readonly #stores: Stores;
+  readonly #progress = new Map<Profile, Progress>();
+
+  constructor(stores: Stores) {
+    this.#stores = stores;
+  }
+
+  recordingOf(song: SongId | undefined): Recording | undefined {
+    return recordingOf(song, this.#stores.library);
+  }
+
+  /** A party has no places. */
+  of(profile: Profile): StartContext<QueueEntry> {
+    const recordingOfEntry = ({ song }: QueueEntry): Recording | undefined => this.recordingOf(song);
+    if (profile === PARTY.profile) return { progress: undefined, recordingOf: recordingOfEntry };
+
+    const progress = this.#progress.get(profile) ?? progressOf(profile, this.#stores);
+    this.#progress.set(profile, progress);
+    return { progress, recordingOf: recordingOfEntry };
+  }
+
+  /** Only devices that renew the position show that they are still playing between their reports. */
+  playheadOf(queue: Queue, { index, positionMs, playing }: QueuePosition): Playhead {
+    const { isRenewed = false, isMovedByOthers = false } = queue.sounding ?? {};
+    return {
+      recording: this.recordingOf(queue.songs[index]),
+      positionMs,
+      playing,
+      isHeard: isRenewed && !isMovedByOthers,
+      countedFromMs: queue.positionMs,
+    };
+  }
+
+  /** A paused queue has no place of its own: it is wherever its owner has listened last. One that another person has
+   *  moved or borrowed stays where they left it, until the owner presses Play. */
+  atOwnersPlace(owned: OwnedQueue, place: QueuePosition): OwnedQueue {
+    const { profile, queue } = owned;
+    if (place.playing || queue.sounding?.isMovedByOthers || queue.sounding?.lentTo?.length) return owned;
+
+    const { index, positionMs } = startOf(queue, { kind: 'resumes', positionMs: place.positionMs }, this.of(profile));
+    const isThere = index === queue.index && positionMs === queue.positionMs;
+    return isThere ? owned : { ...owned, queue: { ...queue, index, positionMs, playing: false } };
+  }
+
+  async changes(): Promise<readonly Change[]> {
+    const all = [...this.#progress].map(([profile, progress]) => changesOf(profile, progress, this.#stores));
+    return (await Promise.all(all)).flat();
+  }
+}

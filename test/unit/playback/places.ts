@@ -1,0 +1,191 @@
+// Which places the updates of a queue save, and where they start.
+import t, { type Test } from 'tap';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import type { DeviceId, SongId } from '../../../lib/ids.ts';
+import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
+import { progressOf, recordingOf, saveProgress } from '../../../peer/library/progress.ts';
+import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { ATTIC, houseInMemory, KITCHEN, PHONE } from '../../fixtures/parts/house-in-memory.ts';
+import { albumFiles, libraryWith } from '../../fixtures/parts/library.ts';
+
+const ANNA = profileNamed('Anna');
+const MINUTE_MS = 60_000;
+const END_MS = 30 * MINUTE_MS;
+
+const files = [
+  ...albumFiles(['One', 'Two', 'Three'], { album: 'Tide', genre: ['Audiobook'], durationMs: END_MS }),
+  ...albumFiles(['Monday', 'Tuesday'], { album: 'News', genre: ['Podcast'], durationMs: END_MS }),
+  ...albumFiles(['Set'], { album: 'Live', durationMs: END_MS }),
+  ...albumFiles(['Song'], { album: 'Hits', durationMs: 3 * MINUTE_MS }),
+];
+const library = libraryWith(files);
+const idOf = (title: string): SongId => files.find(({ tags }) => tags.title === title)!.song;
+const BOOK = ['One', 'Two', 'Three'].map(idOf);
+const SHOW = ['Monday', 'Tuesday'].map(idOf);
+const words = (song: string, positionMs: number): string =>
+  `${library.song(song as SongId)?.title} ${positionMs / 1_000}`;
+
+function listening(t: Test) {
+  const house = houseInMemory(t, { library, wall: () => house.clock.now });
+  const { remote, clock, withPeople } = house;
+  const change = (device: DeviceId, update: QueueUpdate) => remote.change({ who: ANNA, device }, update);
+  return {
+    ...house,
+    change,
+    play: (device: DeviceId, update: QueueUpdate) =>
+      change(device, { playing: true, devices: [device], renewedBy: device, ...update }),
+    pass: (ms: number) => (clock.now += ms),
+    /** Saves a place as a music app or a returning phone does. */
+    report: (title: string, positionMs: number, lateByMs?: number) =>
+      withPeople((people) =>
+        saveProgress(ANNA, { people, library }, (progress) =>
+          progress.add({ recording: recordingOf(idOf(title), library)!, positionMs, lateByMs }),
+        ),
+      ),
+    /** The file and the second at which a queue is. */
+    async queueOn(device: DeviceId): Promise<string> {
+      const { queue, place } = (await remote.queues()).find((one) => one.device === device)!;
+      return words(queue.songs[place.index]!, place.positionMs);
+    },
+    placeIn: (title: string) =>
+      withPeople((people) => {
+        const place = progressOf(ANNA.profile, { people, library }).continuationOf(recordingOf(idOf(title), library)!);
+        return place && words(place.recording.id, place.positionMs);
+      }),
+  };
+}
+
+t.test('a place is saved with each report, and never while the device is silent', async (t) => {
+  const { play, change, pass, placeIn, queueOn } = listening(t);
+  await play(KITCHEN, { songs: [idOf('Set')] });
+  t.equal(await placeIn('Set'), undefined, 'a false start leaves no bookmark');
+
+  pass(MINUTE_MS);
+  await change(KITCHEN, { positionMs: MINUTE_MS, renewedBy: KITCHEN });
+  pass(10 * MINUTE_MS);
+  t.same([await placeIn('Set'), await queueOn(KITCHEN)], ['Set 60', 'Set 60']);
+});
+
+t.test('a pause from a remote, other music, another queue and a lost device each save the place', async (t) => {
+  const { play, change, pass, placeIn, remote } = listening(t);
+  const interruptions = [
+    () => change(KITCHEN, { playing: false }),
+    () => change(KITCHEN, { songs: [idOf('Song')] }),
+    () => change(PHONE, { songs: [idOf('Song')], playing: true, devices: [KITCHEN] }),
+    () => remote.release(KITCHEN),
+  ];
+  for (const [i, interrupt] of interruptions.entries()) {
+    await play(KITCHEN, { songs: BOOK });
+    pass(20_000);
+    await interrupt();
+    t.equal(await placeIn('One'), `One ${20 * (i + 1)}`);
+  }
+});
+
+t.test('a position that was only counted on loses against what a returning phone has heard', async (t) => {
+  for (const isReportedFirst of [true, false]) {
+    const { play, change, pass, placeIn, report } = listening(t);
+    await play(PHONE, { songs: BOOK, positionMs: 10 * MINUTE_MS });
+    pass(50_000);
+    if (isReportedFirst) await report('Two', MINUTE_MS, 20_000);
+    await change(PHONE, { playing: false });
+    if (!isReportedFirst) await report('Two', MINUTE_MS, 20_000);
+    t.equal(await placeIn('One'), 'Two 60');
+  }
+});
+
+t.test('a paused queue is wherever its owner has listened since, and resumes there', async (t) => {
+  const { play, change, placeIn, queueOn, pass } = listening(t);
+  await play(PHONE, { songs: BOOK, positionMs: MINUTE_MS });
+  await change(PHONE, { playing: false });
+  await play(KITCHEN, { songs: BOOK, index: 2, positionMs: 2 * MINUTE_MS });
+  await change(KITCHEN, { playing: false });
+  t.equal(await queueOn(PHONE), 'Three 120');
+
+  await change(PHONE, { index: 0, positionMs: MINUTE_MS, playing: false, ...NOT_HEARD_NOW });
+  await change(PHONE, { playing: true });
+  pass(5_000);
+  t.same([await queueOn(PHONE), await placeIn('One')], ['Three 125', 'Three 120']);
+});
+
+t.test('a paused queue that lacks the file to continue with gets the rest of the book', async (t) => {
+  const { play, change, queueOn, report, remote } = listening(t);
+  await play(PHONE, { songs: BOOK.slice(0, 1), playing: false });
+  await report('Two', MINUTE_MS);
+  await change(PHONE, { playing: true });
+  t.same([await queueOn(PHONE), (await remote.queues())[0]?.queue.songs], ['Two 60', BOOK]);
+});
+
+t.test('a seek or a chosen chapter moves the place, also while paused, but loading a list does not', async (t) => {
+  const { play, change, placeIn, report } = listening(t);
+  await report('Two', 5 * MINUTE_MS);
+  await play(PHONE, { songs: BOOK, index: 0, playing: false });
+  t.equal(await placeIn('One'), 'Two 300');
+
+  await change(PHONE, { positionMs: 0 });
+  t.equal(await placeIn('One'), 'Two 0');
+  await change(PHONE, { index: 2 });
+  t.equal(await placeIn('One'), 'Three 0');
+});
+
+for (const [how, goOn] of Object.entries({
+  'goes on by itself': (entries: number[]) => ({ entry: entries[1], positionMs: 20 }),
+  'has stopped at the end': (entries: number[]) => ({ ended: entries[0] }),
+})) {
+  t.test(`a device that ${how} continues the next episode, but plays a book's next file whole`, async (t) => {
+    for (const [songs, second, expected] of [
+      [SHOW, 'Tuesday', /^Tuesday 480$/],
+      [BOOK, 'Two', /^Two 0(\.02)?$/],
+    ] as const) {
+      const { play, change, pass, queueOn, report, remote, people } = listening(t);
+      await report(second, 8 * MINUTE_MS);
+      await play(KITCHEN, { songs, index: 0, positionMs: END_MS - 40_000 });
+      pass(40_000);
+      await change(KITCHEN, goOn((await remote.queues())[0]!.queue.entries.map(({ id }) => id)));
+      t.match(await queueOn(KITCHEN), expected);
+      t.ok(people.finished.timeOf(ANNA.profile, songs[0]!));
+    }
+  });
+}
+
+t.test('pausing in the credits finishes nothing, and a queue that runs out leaves its book finished', async (t) => {
+  const { play, change, pass, remote, placeIn, people } = listening(t);
+  await play(KITCHEN, { songs: BOOK, index: 2, positionMs: END_MS - 20_000 });
+  await change(KITCHEN, { playing: false });
+  t.equal(await placeIn('One'), 'Three 1780');
+
+  await change(KITCHEN, { playing: true });
+  pass(20_000);
+  await change(KITCHEN, { ended: (await remote.queues())[0]!.queue.entries[2]!.id });
+  await people.settled();
+  t.same([people.finished.of(ANNA.profile).length, people.bookmarks.of(ANNA.profile)], [1, []]);
+});
+
+t.test('ordinary songs and parties start at 0, and save nothing', async (t) => {
+  const { play, change, pass, remote, report, people, queueOn } = listening(t);
+  await play(KITCHEN, { songs: [idOf('Song')], positionMs: MINUTE_MS });
+  await change(KITCHEN, { playing: false });
+  await report('Set', MINUTE_MS);
+
+  const party = { who: PARTY, device: ATTIC };
+  await remote.change(party, { songs: [idOf('Set')], playing: true, renewedBy: ATTIC });
+  pass(30_000);
+  await remote.change(party, { playing: false });
+  await people.settled();
+  t.equal(await queueOn(ATTIC), 'Set 30');
+  t.same([people.bookmarks.of(ANNA.profile).length, people.bookmarks.of(PARTY.profile)], [1, []]);
+});
+
+t.test("a music app's queue saves a place only when its position has changed", async (t) => {
+  const { remote, report, placeIn, queueOn, pass } = listening(t);
+  const save = (index: number, positionMs: number) =>
+    remote.save({ who: ANNA, device: PHONE }, { songs: BOOK, index, positionMs, playing: false });
+  await save(0, MINUTE_MS);
+  t.equal(await placeIn('One'), 'One 60');
+
+  pass(MINUTE_MS);
+  await report('Three', MINUTE_MS);
+  await save(0, MINUTE_MS);
+  await save(1, 0);
+  t.same([await placeIn('One'), await queueOn(PHONE)], ['Three 60', 'Three 60']);
+});

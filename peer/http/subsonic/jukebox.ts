@@ -1,11 +1,10 @@
 // Music apps as remote controls: the calls of a "jukebox" play and control music on a speaker of the house.
-import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { DeviceId, SongId } from '../../../lib/ids.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
-import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { changeDevice } from '../../playback/change-device.ts';
+import { type JukeboxAction, jukeboxChange } from '../../playback/jukebox.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { queuesFor } from '../auth/device-access.ts';
@@ -55,13 +54,16 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
 }
 
-async function change(call: Call, { speaker, queue }: Jukebox, wish: QueueUpdate): Promise<void> {
-  const { peer, who } = call;
-  const owner = queue
-    ? { who: { profile: queue.profile, name: queue.person }, device: queue.device }
-    : { who, device: speaker.id };
-  const update = { ...(queue === undefined && { devices: [speaker.id] as DeviceId[] }), ...wish };
-  await peer.remote.change(owner, update, (await viewerOf(call)).profile);
+async function change(call: Call, { speaker, queue }: Jukebox, action: JukeboxAction): Promise<void> {
+  const found = jukeboxChange(action, { who: call.who, speaker: speaker.id, queue });
+  if (found) await call.peer.remote.change(found.owner, found.update, (await viewerOf(call)).profile);
+}
+
+/** The index in the queue of the song that the app names. */
+function indexIn({ parameters }: Call, { songs }: Jukebox): number {
+  const entry = songs[parameters.whole('index')];
+  if (entry === undefined) throw new Refusal('other', 'the jukebox has no song at this index');
+  return entry.index;
 }
 
 /** @throws PeerError TOO_LARGE */
@@ -77,43 +79,20 @@ type Action = (call: Call, jukebox: Jukebox) => Promise<void>;
 const ACTIONS: Readonly<Record<string, Action>> = {
   get: async () => undefined,
   status: async () => undefined,
-  start: (call, jukebox) => change(call, jukebox, { playing: true }),
-  stop: (call, jukebox) => change(call, jukebox, { playing: false }),
-  /** Replaces the queue. The current song continues if it is among the new ones. */
-  set: (call, jukebox) => {
-    const songs = idsIn(call);
-    const { place, queue } = jukebox.queue ?? {};
-    const index = songs.indexOf(queue?.songs[place?.index ?? 0] as SongId);
-    const wish = { songs, index: Math.max(index, 0), positionMs: index < 0 ? 0 : place?.positionMs };
-    return change(call, jukebox, { ...wish, ...(songs.length === 0 && { playing: false }) });
-  },
-  skip: async (call, jukebox) => {
-    const { parameters } = call;
-    const entry = jukebox.songs[parameters.whole('index')];
-    if (entry === undefined) throw new Refusal('other', 'the jukebox has no song at this index');
-
-    const positionMs = (parameters.maybeWhole('offset') ?? 0) * 1_000;
+  start: (call, jukebox) => change(call, jukebox, { kind: 'start' }),
+  stop: (call, jukebox) => change(call, jukebox, { kind: 'stop' }),
+  set: (call, jukebox) => change(call, jukebox, { kind: 'set', songs: idsIn(call) }),
+  skip: (call, jukebox) => {
+    const index = indexIn(call, jukebox);
+    const offset = call.parameters.maybeWhole('offset');
     // Feishin skips to the first song after each stop. All other apps expect the song to start.
-    const playing = parameters.maybeText('c') === 'Feishin' ? undefined : true;
-    await change(call, jukebox, { index: entry.index, positionMs, playing });
+    const starts = call.parameters.maybeText('c') !== 'Feishin';
+    return change(call, jukebox, { kind: 'skip', index, offsetMs: offset && offset * 1_000, starts });
   },
-  add: (call, jukebox) => change(call, jukebox, { insert: { songs: idsIn(call), place: 'end', isAdded: false } }),
-  clear: (call, jukebox) => change(call, jukebox, { songs: [], index: 0, positionMs: 0, playing: false }),
-  remove: async (call, jukebox) => {
-    const { queue, songs } = jukebox;
-    const entry = songs[call.parameters.whole('index')];
-    if (queue === undefined || entry === undefined) throw new Refusal('other', 'the jukebox has no song at this index');
-    await change(call, jukebox, {
-      remove: queue.queue.entries.slice(entry.index, entry.index + 1).map(({ id }) => id),
-    });
-  },
-  shuffle: async (call, jukebox) => {
-    if (jukebox.queue === undefined) return;
-    const { queue, place } = jukebox.queue;
-    const others = queue.songs.filter((_, at) => at !== place.index);
-    const current = queue.songs.slice(place.index, place.index + 1);
-    await change(call, jukebox, { songs: [...current, ...shuffle(others)], index: 0, positionMs: place.positionMs });
-  },
+  add: (call, jukebox) => change(call, jukebox, { kind: 'add', songs: idsIn(call) }),
+  clear: (call, jukebox) => change(call, jukebox, { kind: 'clear' }),
+  remove: (call, jukebox) => change(call, jukebox, { kind: 'remove', index: indexIn(call, jukebox) }),
+  shuffle: (call, jukebox) => change(call, jukebox, { kind: 'shuffle' }),
   setGain: async ({ peer, parameters }, { speaker }) => {
     const gain = Number(parameters.text('gain'));
     if (!(gain >= 0 && gain <= 1)) throw new Refusal('other', 'gain must be between 0 and 1');

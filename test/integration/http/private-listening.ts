@@ -192,7 +192,8 @@ t.test("other people can't control a private queue, even on a speaker", async (t
     await setPrivate(false);
     await start();
     await attempt('Ben');
-    t.strictSame(await annasSongs(), [song], `a member controls a shared queue through ${way}`);
+    const isJukebox = way === 'a jukebox';
+    t.strictSame(await annasSongs(), isJukebox ? songs : [song], `only the API replaces a shared queue: ${way}`);
   }
 });
 

@@ -57,6 +57,8 @@ appTest('a guest comes to the party by a link, adds a song, and it is heard next
   await laptop.getByRole('button', { name: 'End party' }).click();
   await laptop.getByRole('dialog').getByRole('button', { name: 'End party' }).click();
   await laptop.getByText('The party keeps going').waitFor();
+  // The host's own queue returns.
+  await shows(laptop, 'Kettle');
   await phone.reload();
   await phone.getByRole('heading', { name: 'The party has ended' }).waitFor();
 });

@@ -40,7 +40,11 @@ export const refreshParty = oneAtATime(async () => {
   if (party.value.queue === null && hasJoined.peek() && !isInvited) showToast(words.ended);
   if (party.value.queue === null) hasJoined.value = false;
   // When the party ends, the page returns to its own queue, so that adding a song doesn't start another party.
-  if (before && party.value.queue === null && isSame(before, shown.peek())) queueSync.showOwn();
+  if (before && party.value.queue === null && isSame(before, shown.peek())) {
+    queueSync.showOwn();
+    // The list of queues may have arrived first, and then nothing else would fetch this one.
+    await queueSync.fetchShown(false);
+  }
 });
 
 effect(() => {

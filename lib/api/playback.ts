@@ -129,7 +129,14 @@ const EntrySchema = object(
     song: { ...nullable(SongSchema), description: 'Null if no known computer has it' },
     isAdded: { ...flag, description: 'Whether a listener added it by hand' },
   },
-  { reason: { ...ReasonSchema, description: 'Why a radio or autoplay chose it' } },
+  {
+    reason: { ...ReasonSchema, description: 'Why a radio or autoplay chose it' },
+    isPicked: { ...flag, description: 'True if it was added on its own, so that it plays even if it is hidden' },
+    isSkipped: {
+      ...flag,
+      description: "True if the queue will skip it. `song` is then null unless you may see the owner's listening.",
+    },
+  },
 );
 
 const SourceSchema = object(

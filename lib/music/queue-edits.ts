@@ -9,6 +9,8 @@ export interface Listed {
   readonly id: EntryId;
   /** Whether a listener added it by hand. Such songs play first, and stay when another album is started. */
   readonly isAdded: boolean;
+  /** Whether it was added on its own, so that it plays even if it is hidden. */
+  readonly isPicked?: boolean | undefined;
 }
 
 export interface EntryList<Entry extends Listed> {
@@ -119,20 +121,6 @@ export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Ent
 export function withUpcomingShuffled<Entry extends Listed>(list: EntryList<Entry>): EntryList<Entry> {
   const ahead = list.index + 1 + nextInQueue(list).length;
   return { entries: [...list.entries.slice(0, ahead), ...shuffle(list.entries.slice(ahead))], index: list.index };
-}
-
-/** The index of the next entry that can play; undefined at the end. @param wraps whether the list repeats */
-export function nextPlayable<Entry extends Listed>(
-  { entries, index }: EntryList<Entry>,
-  wraps: boolean,
-  canPlay: (entry: Entry) => boolean,
-): number | undefined {
-  const last = wraps ? index + entries.length : entries.length - 1;
-  for (let at = index + 1; at <= last; at += 1) {
-    const entry = entries[at % entries.length];
-    if (entry && canPlay(entry)) return at % entries.length;
-  }
-  return undefined;
 }
 
 /** Continues in the list's original order from the current song. */

@@ -32,7 +32,7 @@ export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], d
 }
 
 /**
- * At most four updates that recreate a queue in exactly this order, and the index of its current song in the result.
+ * A few updates that recreate a queue in exactly this order, and the index of its current song in the result.
  * A peer would shuffle a list again, so the queue starts with one song and the others are inserted. It stays paused
  * meanwhile, to keep autoplay from extending it.
  */
@@ -52,6 +52,13 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
     return some.length === 0 ? [] : [{ insert: { ...ids, place: 'next', isAdded } }];
   };
 
+  // A song only counts as picked if it is added on its own.
+  const insertAdded = (start: number, end: number): Update[] => {
+    const isCut = (i: number): boolean => i === start || Boolean(entries[i]?.isPicked || entries[i - 1]?.isPicked);
+    const cuts = [...entries.keys()].slice(start, end).filter(isCut);
+    return cuts.flatMap((cut, i) => insert(cut, cuts[i + 1] ?? end, true)).reverse();
+  };
+
   // Each insert goes right after the first song, so the three ranges are sent last to first: the rest of the list, the
   // songs that were added by hand, and the earlier songs.
   const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
@@ -59,7 +66,7 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
   const updates = [
     { songs: [first.song.id], firstEntry: first.id, source, shuffle: isShuffled, playing: false },
     ...insert(afterAdded, entries.length, false),
-    ...insert(firstAdded, afterAdded, true),
+    ...insertAdded(firstAdded, afterAdded),
     ...insert(1, firstAdded, false),
   ];
   return { updates, index };

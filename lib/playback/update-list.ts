@@ -7,6 +7,7 @@ import type { Input } from '../api/request.ts';
 import { PeerError } from '../errors.ts';
 import * as edits from '../music/queue-edits.ts';
 import type { EntryList, Listed } from '../music/queue-edits.ts';
+import { firstIndex, nextIndex, playableIn, previousIndex, type SkipRules } from './next.ts';
 
 type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
@@ -18,16 +19,22 @@ export interface ListContext<Entry extends Listed> {
   readonly isShuffled: boolean;
   /** The first songs of a radio or library shuffle that the update starts. */
   readonly first?: EntryList<Entry> | undefined;
+  /** Default: nothing is skipped. */
+  readonly rules?: SkipRules<Entry> | undefined;
 }
 
 /** @throws PeerError BAD_USAGE */
 function entriesOf<Entry extends Listed>(
   { songs, entries: ids, firstEntry = edits.newEntryId(), isAdded = true }: NonNullable<Update['insert']>,
-  { entryOf }: ListContext<Entry>,
+  { entryOf, rules }: ListContext<Entry>,
 ): Entry[] {
   if (ids && (ids.length !== songs.length || new Set(ids).size !== ids.length))
     throw new PeerError('BAD_USAGE', 'insert.entries needs a different ID for each song');
-  return songs.flatMap((song, i) => entryOf(song, { id: ids?.[i] ?? firstEntry + i, isAdded }) ?? []);
+
+  const entries = songs.flatMap((song, i) => entryOf(song, { id: ids?.[i] ?? firstEntry + i, isAdded }) ?? []);
+  // Someone who adds nothing but hidden songs wants to hear them.
+  const isPicked = isAdded && (songs.length === 1 || entries.every((entry) => rules?.isHidden?.(entry)));
+  return isPicked ? entries.map((entry) => ({ ...entry, isPicked })) : entries;
 }
 
 /** @throws PeerError BAD_USAGE */
@@ -39,12 +46,27 @@ function checkIndex(index: number, length: number): void {
  *  entries keep their ids. */
 function replaced<Entry extends Listed>(
   { entries }: EntryList<Entry>,
-  { songs = [], firstEntry, shuffle, index = shuffle ? Math.floor(Math.random() * songs.length) : 0 }: Update,
+  { songs = [], firstEntry, shuffle, index }: Update,
   context: ListContext<Entry>,
 ): EntryList<Entry> {
-  checkIndex(index, songs.length);
+  checkIndex(index ?? 0, songs.length);
   const isSame = firstEntry === undefined && entries.map(context.songOf).join() === songs.join();
-  return { entries: isSame ? entries : entriesOf({ songs, firstEntry, isAdded: false }, context), index };
+  const fresh = isSame ? entries : entriesOf({ songs, firstEntry, isAdded: false }, context);
+  return { entries: fresh, index: index ?? firstIndex(fresh, context.rules ?? {}, { isShuffled: shuffle }) };
+}
+
+/** If the current entry is removed, the next one that plays takes its place, or the last one at the end. */
+function withoutEntries<Entry extends Listed>(
+  list: EntryList<Entry>,
+  ids: ReadonlySet<edits.EntryId>,
+  { rules = {} }: ListContext<Entry>,
+): EntryList<Entry> {
+  const { entries, index } = edits.removed(list, ids);
+  if (entries[index] === list.entries[list.index]) return { entries, index };
+
+  const canPlay = playableIn({ entries, index: -1 }, rules);
+  const next = nextIndex({ entries, index: index - 1 }, { canPlay, repeat: 'off' });
+  return { entries, index: next ?? previousIndex({ entries, index }, canPlay) ?? index };
 }
 
 /** The client's index may be out of date, so the song that it names decides. @throws PeerError BAD_USAGE, NOT_FOUND */
@@ -100,7 +122,7 @@ export function updatedList<Entry extends Listed>(
     if (isRestOfList && context.isShuffled) list = edits.withUpcomingShuffled(list);
   }
   if (move) list = edits.moved(list, move.entry, move.after);
-  if (remove) list = edits.removed(list, new Set(remove));
+  if (remove) list = withoutEntries(list, new Set(remove), context);
   if (shuffle !== context.isShuffled) list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
 
   const { entries, index } = songs ? list : jumped(list, update, context);

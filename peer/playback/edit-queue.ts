@@ -7,6 +7,7 @@ import type { EntryList } from '../../lib/music/queue-edits.ts';
 import { updatedList } from '../../lib/playback/update-list.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { NO_SOURCE, type QueueEntry, type Radio, type Source } from '../user-data/queues/queue.ts';
+import type { QueueRules } from './skip-rules.ts';
 
 export type List = EntryList<QueueEntry>;
 export type Contents = List & { readonly source: Source };
@@ -54,7 +55,7 @@ function afterRemoval(radio: Radio, { entries }: List, ids: ReadonlySet<number>)
 export function editedContents(
   before: Contents,
   update: QueueUpdate,
-  { now, first }: { readonly now: WallClock; readonly first: Contents | undefined },
+  { now, first, rules }: { readonly now: WallClock; readonly first: Contents | undefined; readonly rules?: QueueRules },
 ): Contents {
   const { songs, remove, radio } = update;
 
@@ -73,6 +74,7 @@ export function editedContents(
       songOf: ({ song }) => song,
       isShuffled,
       first,
+      rules,
     },
   );
   if (update.insert && list.entries.length > QUEUE_SONGS_MAX)

@@ -3,6 +3,7 @@
 import { codeOf } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { inserted, newEntryId, removed } from '../../lib/music/queue-edits.ts';
+import type { EntryTest } from '../../lib/playback/next.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { RadioQuery, Suggestions } from '../recommendations/suggestions.ts';
@@ -38,8 +39,9 @@ const upcoming = ({ entries, index }: List): readonly QueueEntry[] =>
   entries.slice(index + 1).filter(({ isAdded }) => !isAdded);
 
 /** Whether a radio or library shuffle is running low, or has to choose again. */
-export const needsMore = (contents: Contents): boolean =>
-  isEndless(contents.source) && (contents.source.radio?.isStale === true || upcoming(contents).length < AHEAD_MIN);
+export const needsMore = (contents: Contents, canPlay: EntryTest<QueueEntry>): boolean =>
+  isEndless(contents.source) &&
+  (contents.source.radio?.isStale === true || upcoming(contents).filter(canPlay).length < AHEAD_MIN);
 
 /** Appends songs, and drops the oldest played ones if there are too many. An ordinary queue only loses those that
  *  autoplay added, which have a `reason`. */

@@ -2,10 +2,12 @@
 // moved it. The first decides who may see a private queue, and the second whether it saves its owner's place in a book.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { DeviceId } from '../../lib/ids.ts';
+import { firstIndex } from '../../lib/playback/next.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { OwnedQueue, QueueState, Sounding } from '../user-data/queues/queue.ts';
-import { devicesOf, indexAfter, type LengthOf, positionAt } from './position.ts';
+import { devicesOf, type LengthOf, positionAt } from './position.ts';
+import { nextIndexIn, type QueueRules } from './skip-rules.ts';
 
 /** A device that reports its position may be this far from the queue's. The skip buttons go further. */
 const DRIFT_MS_MAX: Millis = 10_000;
@@ -14,6 +16,8 @@ export interface OthersContext {
   /** Time on the shared clock. */
   readonly now: Millis;
   readonly lengthOf: LengthOf;
+  /** What the queue skips. */
+  readonly rules: QueueRules;
   /** Whether the update comes from another person than the queue's owner. */
   readonly isBySomeoneElse?: boolean;
   /** The other people who are logged in on the devices that the update chooses. */
@@ -21,7 +25,7 @@ export interface OthersContext {
 }
 
 /** Whether a queue is still where its owner would have taken it: it has paused, or played on, on the same devices. */
-function hasStayedOnCourse(before: OwnedQueue, after: QueueState, { now, lengthOf }: OthersContext): boolean {
+function hasStayedOnCourse(before: OwnedQueue, after: QueueState, { now, lengthOf, rules }: OthersContext): boolean {
   const { queue } = before;
   const place = positionAt(queue, now, lengthOf);
   // An edit of the list leaves the stored position as it is.
@@ -34,7 +38,7 @@ function hasStayedOnCourse(before: OwnedQueue, after: QueueState, { now, lengthO
   if (entry?.id === current?.id && Math.abs(after.positionMs - place.positionMs) < DRIFT_MS_MAX) return true;
 
   const hasEnded = place.playing && current && (lengthOf(current.song) ?? 0) - place.positionMs < DRIFT_MS_MAX;
-  const next = queue.entries[indexAfter(queue, lengthOf) ?? 0];
+  const next = queue.entries[nextIndexIn(queue, rules) ?? firstIndex(queue.entries, rules)];
   return Boolean(hasEnded) && entry?.id === next?.id;
 }
 

@@ -1,7 +1,6 @@
 // Computes the playback position of a queue at a given time. The position is only stored when playback changes, because
 // writing it every second would keep every machine's disk busy.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import { nextPlayable } from '../../lib/music/queue-edits.ts';
 import type { Millis } from '../../lib/time.ts';
 import { positionMsAt, RENEWAL_MS } from '../../lib/playback/follower.ts';
 import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
@@ -16,12 +15,6 @@ export interface QueuePosition {
   readonly index: number;
   readonly positionMs: Millis;
   readonly playing: boolean;
-}
-
-/** The index of the next song to play, skipping those that are no longer in the library; undefined at the end. */
-export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: LengthOf): number | undefined {
-  if (sounding?.repeat === 'one' && entries.length > 0) return index;
-  return nextPlayable({ entries, index }, sounding?.repeat === 'all', ({ song }) => lengthOf(song) !== undefined);
 }
 
 /** The time that a device has to report the next song. After that, the queue is assumed to have lost its devices. */

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../lib/api/playback.ts';
 import { contentId } from '../../lib/ids.ts';
+import { playableIn } from '../../lib/playback/next.ts';
 import type { SongLookup } from '../library/song-lookup.ts';
 import { visibleReason } from '../recommendations/words.ts';
 import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
@@ -69,16 +70,26 @@ export async function queuePageJson(library: Songs, house: HouseQueue, options: 
   const { entries, index, source } = house.queue;
   const { viewer, limit = LIMIT_DEFAULT, offset = Math.max(0, Math.floor(index / STEP) - 1) * STEP } = options;
 
+  const canPlay = playableIn(house.queue, house.rules);
+  // For someone who may not know what the owner has hidden, a hidden song looks the same as one that is gone.
+  const isDiscreet = (): boolean => !viewer.seesListeningOf(house.profile);
+  const isSkipped = (entry: QueueEntry): boolean =>
+    entry !== entries[index] && !canPlay(entry) && (isDiscreet() || house.rules.isAvailable(entry));
+
   const toJson = async (some: readonly QueueEntry[]): Promise<NonNullable<QueuePageJson['entries']>> => {
     const songs = await library.songs.getPlayable(some.map(({ song }) => song));
-    return some.map(({ id, isAdded, reason }, i) => {
+    return some.map((entry, i) => {
+      const { id, isAdded, isPicked, reason } = entry;
       const song = songs[i] ?? null;
-      return { id, song, isAdded, ...(reason && song && { reason: visibleReason(reason, song, viewer) }) };
+      if (isSkipped(entry)) return { id, song: isDiscreet() ? null : song, isAdded, isSkipped: true };
+
+      const visible = reason && song && { reason: visibleReason(reason, song, viewer) };
+      return { id, song, isAdded, ...(isPicked && { isPicked }), ...visible };
     });
   };
 
   const page = entries.slice(offset, offset + limit);
-  const version = contentId('page', `${offset} ${page.map(({ id, song }) => id + song).join()}`);
+  const version = contentId('page', `${offset} ${page.map((one) => (isSkipped(one) ? '' : one.id + one.song)).join()}`);
 
   const [queue] = await toQueuesJson(library, [house]);
   assert(queue);

@@ -7,6 +7,7 @@ import type { Lamport } from '../../lib/lamport.ts';
 import { inserted, newEntryId } from '../../lib/music/queue-edits.ts';
 import type { Millis } from '../../lib/time.ts';
 import { beganAtMs } from '../../lib/playback/follower.ts';
+import { firstIndex, playableIn } from '../../lib/playback/next.ts';
 import { type Cause, latenessOf, movePlayhead, placeLeft } from '../../lib/playback/playhead.ts';
 import type { Place } from '../../lib/playback/progress.ts';
 import { hasPlace } from '../../lib/playback/resumable.ts';
@@ -25,16 +26,9 @@ import {
 } from '../user-data/queues/queue.ts';
 import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
 import { otherPeopleAfter, type OthersContext } from './other-people.ts';
-import {
-  devicesOf,
-  indexAfter,
-  type LengthOf,
-  type QueuePosition,
-  positionAt,
-  queuesByDevice,
-  speedOf,
-} from './position.ts';
+import { devicesOf, type QueuePosition, positionAt, queuesByDevice, speedOf } from './position.ts';
 import type { QueuePlaces } from './queue-places.ts';
+import { nextIndexIn, type QueueRules } from './skip-rules.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
@@ -76,11 +70,11 @@ const currentOf = ({ entries, index }: Contents): number | undefined => entries[
 
 /** The update to apply when a device reports that it has played its song to the end and stopped. There may still be a
  *  next song, because one can be added at the last moment. */
-function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): ResolvedUpdate {
-  const next = indexAfter(queue, lengthOf);
+function afterEnd(queue: Queue, { who }: Owner, rules: QueueRules): ResolvedUpdate {
+  const next = nextIndexIn(queue, rules);
   const sleeps = queue.sleep?.kind === 'song';
   // At the end, a queue goes back to its first song, but a party stays on its last and waits for another.
-  const index = next ?? (who.profile === PARTY.profile ? queue.index : 0);
+  const index = next ?? (who.profile === PARTY.profile ? queue.index : firstIndex(queue.entries, rules));
   return {
     index,
     cause: next === undefined ? 'end' : 'next',
@@ -105,11 +99,12 @@ function sleepAfter(update: QueueUpdate, before: Queue, entry: number | undefine
 }
 
 /** A radio learns from a song of its choice that the listener leaves in its first half. */
-function afterSkip(contents: Contents, before: Queue, place: QueuePosition, lengthOf: LengthOf): Contents {
+function afterSkip(contents: Contents, before: Queue, place: QueuePosition, moment: UpdateContext): Contents {
+  const { lengthOf, rules } = moment;
   const { radio } = contents.source;
   const left = before.entries[before.index];
   if (radio === undefined || left?.reason === undefined || left.reason.kind === 'start') return contents;
-  const isNext = currentOf(contents) === before.entries[before.index + 1]?.id;
+  const isNext = currentOf(contents) === before.entries[nextIndexIn(before, rules, { isAsked: true }) ?? -1]?.id;
   if (!isNext || place.positionMs >= (lengthOf(left.song) ?? 0) / 2) return contents;
   return { ...contents, source: { ...contents.source, radio: withFeedback(radio, { skip: left.song }) } };
 }
@@ -159,18 +154,19 @@ function updated(
   { who, device }: Owner,
   moment: UpdateContext,
 ): { readonly after: QueueState; readonly reached?: Place | undefined } {
-  const { lamport, now, lengthOf, first, places } = moment;
+  const { lamport, now, lengthOf, first, places, rules } = moment;
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
-  const contents = editedContents(before, update, { now: Math.round(now), first });
+  const contents = editedContents(before, update, { now: Math.round(now), first, rules });
   const isOtherSong = currentOf(contents) !== currentOf(before);
   if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined))
     return { after: { ...before, ...contents } };
 
+  const canPlay = playableIn(before, rules);
   const hasRunOut =
     isOtherSong &&
     update.remove !== undefined &&
-    before.entries.slice(before.index).every(({ id }) => update.remove?.includes(id));
+    before.entries.slice(before.index).every((entry) => update.remove?.includes(entry.id) || !canPlay(entry));
   const playing = update.playing ?? (place.playing && !hasRunOut);
   const { sounding } = before;
 
@@ -199,7 +195,7 @@ function updated(
     throw new PeerError('BAD_USAGE', 'a station never ends; set the sleep timer in minutes');
 
   const after = {
-    ...(update.playing === undefined ? started : afterSkip(started, before, place, lengthOf)),
+    ...(update.playing === undefined ? started : afterSkip(started, before, place, moment)),
     positionMs: isStationId(song) ? 0 : Math.max(0, Math.round(positionMs)),
     playing,
     sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(started), now),
@@ -235,7 +231,7 @@ export function changesFor(
   if (ifBeganAtMs !== undefined && !(playing && Math.abs(began - ifBeganAtMs) < SAME_MS)) return [];
   if (ended !== undefined && ended !== currentOf(before)) return [];
 
-  const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
+  const update = ended === undefined ? asked : afterEnd(before, owner, moment.rules);
   // The other queues pause first, because one of them may have the place at which this one starts.
   const others = queuesLosingDevices(update, own, all).map(([one, taken]) => withoutDevices(one, taken, moment));
 

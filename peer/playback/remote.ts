@@ -24,9 +24,10 @@ import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
 import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
-import { indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
+import { type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
 import { QueuePlaces } from './queue-places.ts';
 import { changesFor, type Owner, type ResolvedUpdate, withoutDevices } from './remote-control.ts';
+import { nextIndexIn, type QueueRules, skipRulesOf } from './skip-rules.ts';
 import { UnsavedPlayback } from './unsaved-playback.ts';
 
 export interface RemoteOptions {
@@ -63,6 +64,8 @@ export interface HouseQueue extends QueueOwner {
   readonly now: Millis;
   /** Index of the song that will play next by itself. */
   readonly next: number | undefined;
+  /** What it skips. */
+  readonly rules: QueueRules;
   /** Whether the current song is a long recording or a book. */
   readonly isResumable: boolean;
   /** Devices that follow this queue, and no other one. */
@@ -76,8 +79,8 @@ export interface HouseDevice extends OpenDevice, Omit<Device, 'rest'> {
 
 /** The next song, for devices to preload. There is none after a station, which never ends, and a station is never
  *  preloaded, because it would be out of date by the time that its turn comes. */
-function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
-  const next = queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf);
+function indexToPreload(queue: Queue, rules: QueueRules): number | undefined {
+  const next = queue.sleep?.kind === 'song' ? undefined : nextIndexIn(queue, rules);
   return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
 }
 
@@ -129,7 +132,8 @@ export class Remote {
         person: profiles.nameOf(profile),
         place: positionAt(queue, now, lengthOf),
         now,
-        next: indexToPreload(queue, lengthOf),
+        next: indexToPreload(queue, skipRulesOf(profile, people, library)),
+        rules: skipRulesOf(profile, people, library),
         isResumable: hasPlace(places.recordingOf(queue.songs[queue.index])),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
@@ -152,10 +156,19 @@ export class Remote {
     const acknowledgement = await this.#options.people((people) => {
       const places = new QueuePlaces({ people, library });
       const isBySomeoneElse = by !== undefined && by !== owner.who.profile;
+      const rules = skipRulesOf(owner.who.profile, people, library);
       let changes: readonly QueueChange[] = [];
       const decide = (lamport: Lamport): readonly QueueChange[] => {
         const reading = { now: this.#options.now(), lengthOf, places };
-        const moment = { ...reading, lamport, nameOf: people.profiles.nameOf, first, borrowers, isBySomeoneElse };
+        const moment = {
+          ...reading,
+          lamport,
+          rules,
+          nameOf: people.profiles.nameOf,
+          first,
+          borrowers,
+          isBySomeoneElse,
+        };
         changes = changesFor(update, owner, this.#queuesOf(people, reading), moment);
         return changes.map((change) => withBegun(change, people.queues));
       };

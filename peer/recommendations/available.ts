@@ -1,5 +1,6 @@
 // Decides which songs can be suggested. The main thread and the builder process use the same rule.
 import type { PeerId } from '../../lib/ids.ts';
+import { isLong } from '../../lib/playback/long-in-radio.ts';
 import { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -8,12 +9,14 @@ import type { Sources } from './ranking.ts';
 type IsOnline = (peer: PeerId) => boolean;
 
 export const availableIn =
-  (library: Library, isOnline: IsOnline, { withAudiobooks } = { withAudiobooks: false }): Sources['isHere'] =>
+  (library: Library, isOnline: IsOnline, { withAudiobooks = false, withLong = false } = {}): Sources['isHere'] =>
   (track) => {
     const song = track instanceof LibrarySong && track.exists ? track : library.song(track.id);
     // The file behind a cue sheet has a sound of its own, but only its tracks are songs.
-    if (song === undefined || song.is('image') || (!withAudiobooks && isAudiobook(song))) return false;
-    return library.machinesOf(song).some(isOnline);
+    if (song === undefined || song.is('image')) return false;
+
+    const suits = isAudiobook(song) ? withAudiobooks : withLong || !isLong(song);
+    return suits && library.machinesOf(song).some(isOnline);
   };
 
 /** The online computers that have music, and the number of encodings that they have between them. */

@@ -25,6 +25,9 @@ export const hidden = defineMarks({
       /** Everything that a person has hidden, the latest first. Use `Viewer.hiddenBy` to show or apply it. */
       of,
 
+      /** @param id that of a song or an artist */
+      has: (profile: Profile, id: string): boolean => marks.get(profile, id) !== undefined,
+
       isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
 
       currentId: (thing: Thing): string => marks.currentId(thing),

@@ -1,5 +1,6 @@
 // The web app as a player. Each part also runs on its own.
 import './app-parts/listening.ts';
+import './app-parts/what-plays.ts';
 import './app-parts/playback.ts';
 import './app-parts/quiet.ts';
 import './app-parts/audiobooks.ts';

@@ -78,6 +78,8 @@ const PLACING = codec.tuple({
   song: songField,
   isAdded: codec.flag,
   reason: codec.nullAsUndefined(reasonField),
+  /** Only written if it is true. */
+  isPicked: codec.flag,
 });
 
 /** A removal names no list. */
@@ -86,13 +88,19 @@ const ANY_EDIT = codec.tuple({ ...EDIT_FIELDS, list: codec.unchecked });
 const editField: codec.Codec<Edit> = {
   encode({ id, stamp, placed }) {
     if (placed === undefined) return REMOVAL.encode({ id, stamp });
-    const { song, isAdded, reason } = placed.entry;
-    return PLACING.encode({ id, stamp, list: placed.list, position: placed.position, song, isAdded, reason });
+    const { list, position, entry } = placed;
+    const { song, isAdded, reason, isPicked = false } = entry;
+    const elements = PLACING.encode({ id, stamp, list, position, song, isAdded, reason, isPicked });
+    return isPicked ? elements : elements.slice(0, -1);
   },
   decode(wire) {
     if (ANY_EDIT.decode(wire).list === undefined) return REMOVAL.decode(wire);
-    const { id, stamp, list, position, song, isAdded, reason } = PLACING.decode(wire);
-    return { id, stamp, placed: { list, position, entry: { id, song, isAdded, reason } } };
+    const { id, stamp, list, position, song, isAdded, reason, isPicked } = PLACING.decode(wire);
+    return {
+      id,
+      stamp,
+      placed: { list, position, entry: { id, song, isAdded, reason, ...(isPicked && { isPicked }) } },
+    };
   },
 };
 

@@ -1,17 +1,15 @@
 // A play queue: its songs, the position in them, and the devices that play it. Every computer has every queue, so a
 // queue outlives each of them and any device can control it. Older parts of the API call queues playback sessions.
-import type { REPEATS } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.ts';
+import type { Repeat } from '../../../lib/playback/next.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { NamedProfile, Profile } from '../base/profile.ts';
 
 /** Writes of queues and of places take turns, because a change of a queue reads and saves places. */
 export const QUEUES_TURN = 'queues';
-
-export type Repeat = (typeof REPEATS)[number];
 
 export interface QueueEntry extends Listed {
   readonly song: SongId;

@@ -6,13 +6,14 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
+import type { Repeat } from '../../../lib/playback/next.ts';
 import { NORMAL_SPEED, SPEED_MAX, SPEED_MIN } from '../../../lib/playback/speed.ts';
 import * as codec from '../../../lib/records/codecs.ts';
 import { valueOf } from '../../../lib/records/values.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { profileField } from '../base/profile.ts';
 import { type Position, positionField } from '../playlists/position.ts';
-import type { Repeat, Sleep, Sounding } from './queue.ts';
+import type { Sleep, Sounding } from './queue.ts';
 
 /** Names one version of a queue's stored list. */
 export interface ListRef {

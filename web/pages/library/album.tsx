@@ -24,7 +24,6 @@ import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
 import './album.css';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
-import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
@@ -60,7 +59,7 @@ function Buttons({ album, tracks }: AlbumPageJson) {
 
 function Music({ album, tracks }: AlbumPageJson) {
   const source = sourceOf(album);
-  const play = (isShuffled: boolean): void => playSongs(withoutHidden(tracks), { source, isShuffled });
+  const play = (isShuffled: boolean): void => playSongs(tracks, { source, isShuffled });
   return (
     <>
       <AlbumBy album={album} count={common.songs(album.songs)} />

@@ -15,6 +15,7 @@ import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { TOP_SONGS, topFirst } from '../../state/library/artist-play.ts';
 import { playSongs } from '../../state/player/player.ts';
+import { filteredSource } from '../../state/player/filtered-source.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { artistPage as words, books } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -23,7 +24,7 @@ import { isBook, onlyBooks } from '../../state/library/book-progress.ts';
 import { extentOf } from './album-facts.tsx';
 import './artist.css';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
-import { isLiked, recordingOf, withoutHidden } from '../../state/library/marks.ts';
+import { isLiked, recordingOf } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
@@ -42,17 +43,15 @@ function Actions({
   artist,
   songs,
   source,
-  isFiltered,
 }: {
   readonly artist: ArtistJson;
   readonly songs: readonly SongJson[];
   readonly source: Source;
-  readonly isFiltered: boolean;
 }) {
-  const play = (isShuffled: boolean): void => playSongs(withoutHidden(songs), { source, isShuffled });
+  const play = (isShuffled: boolean): void => playSongs(songs, { source, isShuffled });
   return (
     <div class="line wrap actions">
-      <PlayButtons source={source} isFiltered={isFiltered} disabled={songs.length === 0} play={play} />
+      <PlayButtons source={source} disabled={songs.length === 0} play={play} />
       <RadioButton from={[artist.id]} name={artist.name} />
       <LikeButton kind="artists" id={artist.id} label={words.love} />
     </div>
@@ -173,6 +172,7 @@ export function Artist() {
 
   const liked = songs.filter((song) => isLiked(recordingOf(song)));
   const isLikedOnly = filteredId === id && liked.length > 0;
+  const shownSource = filteredSource(source, isLikedOnly ? 'liked' : undefined);
   // The queue starts with the top songs, so it can't be played until their request has finished too.
   const playable = tracks && (topSongs.value || topSongs.error) ? queue : [];
 
@@ -200,7 +200,7 @@ export function Artist() {
             <LikeButton kind="artists" id={artist.id} label={words.love} />
           </div>
         ) : (
-          <Actions artist={artist} songs={isLikedOnly ? liked : playable} isFiltered={isLikedOnly} source={source} />
+          <Actions artist={artist} songs={isLikedOnly ? liked : playable} source={shownSource} />
         )}
       </section>
       {top.length > 0 && (
@@ -221,7 +221,7 @@ export function Artist() {
           likedCount={liked.length}
           isLikedOnly={isLikedOnly}
           onFilter={() => setFilteredId(isLikedOnly ? undefined : id)}
-          source={source}
+          source={shownSource}
         />
       )}
       {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}

@@ -15,13 +15,12 @@ import { withQuery } from '../../components/navigate.ts';
 import { shuffleAlbums } from '../../state/library/decades.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
-import { playWhenLoaded } from '../../state/player/player.ts';
+import { inRandomOrder, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words, search } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
-import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './genre.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
@@ -42,7 +41,7 @@ function play({ id, songs }: GenreJson, source: Source): Promise<void> {
     api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset: first } });
   // The answer may come from the downloads, which have fewer songs.
   const coming = from(offset).then((tracks) => (tracks.songs.length === 0 && offset > 0 ? from(0) : tracks));
-  return playWhenLoaded(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
+  return playWhenLoaded(coming.then((tracks) => inRandomOrder(tracks.songs, source)));
 }
 
 /** The address of a genre's page. The decade is part of it, so that Back and the player's link return to it. */

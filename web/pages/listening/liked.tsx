@@ -4,10 +4,10 @@ import type { PlaylistSort } from '../../../lib/api/playlists.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { liked as words, playlists, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { withoutHidden } from '../../state/library/marks.ts';
 import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { filteredSource } from '../../state/player/filtered-source.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
@@ -20,7 +20,7 @@ import { viewOfLiked } from './liked-view.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 
-const source = { name: common.likedPage, href: '/liked' };
+const LIKED = { name: common.likedPage, href: '/liked' };
 
 export function Liked() {
   const { value, error } = useLikedSongs();
@@ -33,11 +33,12 @@ export function Liked() {
   if (value === undefined) return error === undefined ? <Waiting /> : <LoadError error={error} />;
 
   const { songs, missing } = value;
+  const source = filteredSource(LIKED, filter);
   const durationMs = songs.reduce((sum, song) => sum + song.durationMs, 0);
   return (
     <>
       <section class="playlist-head">
-        <ArchedWindow covers={[]} name={source.name} icon="heart" />
+        <ArchedWindow covers={[]} name={LIKED.name} icon="heart" />
         <div>
           <h1>{common.likedPage}</h1>
           <p class="soft">
@@ -53,11 +54,10 @@ export function Liked() {
           <div class="line wrap actions">
             <PlayButtons
               source={source}
-              isFiltered={filter !== ''}
               disabled={shown.length === 0}
-              play={(isShuffled) => playSongs(withoutHidden(shown), { source, isShuffled })}
+              play={(isShuffled) => playSongs(shown, { source, isShuffled })}
             />
-            <DownloadButton source={source} />
+            <DownloadButton source={LIKED} />
             {songs.length > 0 && <ViewToggle isSorted={sort !== 'added'} onClose={() => setFilter('')} />}
           </div>
         </div>

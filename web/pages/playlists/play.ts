@@ -3,7 +3,8 @@ import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api, isNotDownloaded } from '../../api/client.ts';
-import { withoutHidden } from '../../state/library/marks.ts';
+import { isHidden } from '../../state/library/marks.ts';
+import { filteredSource } from '../../state/player/filtered-source.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
@@ -39,12 +40,10 @@ export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Sourc
   href: `/playlists/${id}`,
 });
 
-/** The songs of one page, from the chosen one on. It plays although it may be hidden. */
+/** The songs of one page, with the index of the chosen one. */
 function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<PlayRequest, 'source'> {
-  const wanted = new Set(withoutHidden(songsOf(items)));
-  const playable = items.flatMap((item) => (item.song && (item === chosen || wanted.has(item.song)) ? item : []));
-  const songs = songsOf(playable);
-  return chosen?.song ? { songs, at: playable.indexOf(chosen) } : { songs };
+  const songs = songsOf(items);
+  return chosen?.song ? { songs, at: items.filter(({ song }) => song).indexOf(chosen) } : { songs };
 }
 
 /** @param at index of the item to begin with, in the playlist's view */
@@ -52,21 +51,23 @@ export async function playPlaylist(
   { id, name, songs, view, matching = songs }: Playable,
   { at, isShuffled = false }: { readonly at?: number; readonly isShuffled?: boolean },
 ): Promise<void> {
-  const source = sourceOf({ id, name });
+  const whole = sourceOf({ id, name });
+  const source = filteredSource(whole, view?.q);
   const offsets = Array.from({ length: Math.ceil(matching / PAGE) }, (_, i) => i * PAGE);
   // The page with the chosen song comes first, then what follows it. A mixed list may begin anywhere.
   const pending = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));
   const rest = async (): Promise<string[]> => {
     const ids: string[] = [];
-    for (const offset of pending)
-      ids.push(...withoutHidden(songsOf(await itemsFrom(id, offset, view))).map((song) => song.id));
+    for (const offset of pending) ids.push(...songsOf(await itemsFrom(id, offset, view)).map((song) => song.id));
     return ids;
   };
   const firstSongs = async (): Promise<PlayRequest> => {
     for (let first = pending.shift(); first !== undefined; first = pending.shift()) {
-      const { items } = await readList(source.href, 'GET /api/playlists/:id', pageAt(id, first, view));
+      const { items } = await readList(whole.href, 'GET /api/playlists/:id', pageAt(id, first, view));
       const start = at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first]);
-      if (start.songs.length > 0) return { ...start, source, rest };
+      // A page of hidden songs only starts the playlist if there is no other.
+      const isLeftOut = start.at === undefined && pending.length > 0 && start.songs.every(isHidden);
+      if (start.songs.length > 0 && !isLeftOut) return { ...start, source, rest };
     }
     showToast(words.nothingToPlay);
     return { songs: [], source };

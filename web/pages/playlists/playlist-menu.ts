@@ -1,7 +1,6 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { api } from '../../api/client.ts';
-import { withoutHidden } from '../../state/library/marks.ts';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
@@ -59,7 +58,7 @@ function askToRemove(playlist: PlaylistJson): Promise<void> | void {
 }
 
 export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
-  const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
+  const songs = async () => (await allItems(playlist)).flatMap(({ song }) => song ?? []);
   const own: MenuItem[] = [{ icon: 'pen', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) }];
   if (isMine(playlist) || session.value?.owner)
     own.push({ icon: 'close', text: words.delete, act: () => askToRemove(playlist) });

@@ -28,6 +28,7 @@ import { canEdit, canEditSongs } from '../../state/playlists/ownership.ts';
 import { isDownloaded } from '../../state/playlists/playlist-songs.ts';
 import { Name } from './name.tsx';
 import { usePlaylist } from './use-playlist.ts';
+import { filteredSource } from '../../state/player/filtered-source.ts';
 import { playPlaylist, sourceOf } from './play.ts';
 import { detach, playlistMenu, rename } from './playlist-menu.ts';
 import '../../widgets/playlists/playlist.css';
@@ -158,8 +159,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
         </p>
         <div class="line wrap actions">
           <PlayButtons
-            source={sourceOf(about)}
-            isFiltered={view?.q !== undefined}
+            source={filteredSource(sourceOf(about), view?.q)}
             disabled={(about.matching ?? songs) === 0}
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />

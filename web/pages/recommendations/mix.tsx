@@ -4,7 +4,7 @@ import type { MixJson } from '../../../lib/api/recommendations.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isNotFound } from '../../api/client.ts';
 import { hasName, isGuest, profile } from '../../api/session.ts';
-import { withoutHidden } from '../../state/library/marks.ts';
+import { isHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
@@ -40,7 +40,7 @@ const Basis = ({ mix, described }: MixJson) => (
 );
 
 export function mixMenu({ suggestions }: MixJson): MenuItem[] {
-  const songs = withoutHidden(suggestions.map(({ song }) => song));
+  const songs = suggestions.map(({ song }) => song);
   return [
     { icon: 'playNext', text: songMenu.playNext, worksOffline: true, act: () => playNext(songs) },
     { icon: 'addToQueue', text: songMenu.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
@@ -82,10 +82,7 @@ export function Mix() {
             {common.songs(mix.songs)}, {common.length(mix.durationMs)}
           </p>
           <div class="line wrap actions">
-            <PlayButtons
-              source={source}
-              play={(isShuffled) => playSongs(withoutHidden(songs), { source, isShuffled })}
-            />
+            <PlayButtons source={source} play={(isShuffled) => playSongs(songs, { source, isShuffled })} />
             <DownloadButton source={{ name, href }} />
             {!isGuest.value && (
               <Button
@@ -93,7 +90,7 @@ export function Mix() {
                 {...needsComputer(() =>
                   saveSongsAsPlaylist(
                     name,
-                    songs.map((song) => song.id),
+                    songs.flatMap((song) => (isHidden(song) ? [] : song.id)),
                   ),
                 )}
               >

@@ -4,7 +4,6 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { playWhenLoaded } from '../player/player.ts';
-import { withoutHidden } from './marks.ts';
 
 const SONGS = 500;
 export const TOP_SONGS = 5;
@@ -22,7 +21,7 @@ export const playArtist = ({ id, name }: Pick<ArtistJson, 'id' | 'name'>): Promi
       api('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS } }),
     ]).then(([top, { songs }]) => {
       return {
-        songs: withoutHidden(topFirst(top, songs)),
+        songs: topFirst(top, songs),
         source: { name, href: `/artists/${id}` },
         isShuffled: false,
       };

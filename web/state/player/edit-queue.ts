@@ -5,13 +5,14 @@ import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { withAllowed } from './explicit.ts';
+import { isAmong, recordingOf } from './hidden-songs.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { begin, current, playTracker, isPlaying, queue, queueSync } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
 import { autoplayed, currentOf, type Entry, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { shown } from './shared-queue.ts';
+import { isMine, shown } from './shared-queue.ts';
 import { batch } from '@preact/signals';
 import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
 
@@ -62,7 +63,7 @@ function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, messa
 
 /** @param some in the order of the queue
  *  @returns a function that puts them back, or undefined if nothing was removed */
-export function takeOut(some: readonly Entry[]): (() => void) | undefined {
+function takeOut(some: readonly Entry[]): (() => void) | undefined {
   const { entries } = queue.peek();
   const putBack = (entry: Entry): void => {
     const earlier = entries.slice(0, edits.indexOfEntry(entries, entry.id));
@@ -73,6 +74,15 @@ export function takeOut(some: readonly Entry[]): (() => void) | undefined {
     edit({ insert }, [entry.song]);
   };
   return removeEntries(some.map(({ id }) => id)) ? () => some.forEach(putBack) : undefined;
+}
+
+/** A queue skips hidden songs by itself, except those that were picked. Hiding a song afterwards takes the pick back.
+ *  A party has no owner whose hiding it would follow. */
+export function takeBackPicks(songs: readonly SongJson[]): (() => void) | undefined {
+  const list = queue.peek();
+  const ids = new Set(songs.map(recordingOf));
+  const isPick = (entry: Entry): boolean => isMine(shown.peek()) && (entry.isPicked || entry === currentOf(list));
+  return takeOut(list.entries.filter((entry) => isAmong(entry.song, ids) && (isPick(entry) || isAtParty.peek())));
 }
 
 export function removeWithUndo(some: readonly Entry[], message: string): void {

@@ -16,6 +16,5 @@ export const recordingOf = (song: SongJson): string => song.recordingId ?? song.
 export const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean =>
   ids.has(song.id) || ids.has(recordingOf(song));
 
-/** Removes hidden songs. It applies whenever the listener didn't pick the songs individually. */
-export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
-  songs.filter((song) => !isAmong(song, hidden.peek()));
+/** Whether this person has hidden a song or its artist. */
+export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);

@@ -2,6 +2,7 @@
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
+import { isLong, startsFromLong } from '../../../lib/playback/long-in-radio.ts';
 import { askDownloads } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { isStored } from '../../api/offline.ts';
@@ -32,7 +33,9 @@ export async function autoplayDownloads(): Promise<void> {
   if (!(setting?.isDefault ? source.autoplay : setting?.isOn) || isConnected.peek() || !isRunningOut()) return;
 
   const seed = entries.findLast(({ reason }) => !reason)?.song ?? current.peek();
-  const unheard = new Map(shuffledDownloads().map((song) => [recordingOf(song), song]));
+  const withLong = startsFromLong(seed ? [seed] : []);
+  const candidates = shuffledDownloads().filter((song) => withLong || !isLong(song));
+  const unheard = new Map(candidates.map((song) => [recordingOf(song), song]));
   for (const { song } of entries) unheard.delete(recordingOf(song));
 
   const firstEntry = newEntryId();

@@ -319,8 +319,8 @@ engine.on((event) => {
 needsLogin.subscribe((isLoggedOut) => isLoggedOut && engine.pause());
 
 effect(() => {
-  // The engine forgets the next song when a new one begins, even if the same song follows both.
-  void current.value;
+  // The engine forgets the next song when a new one begins, even if that is the same song again.
+  void [current.value, jumps.value];
   engine.next(upcomingPlayable());
 });
 

@@ -5,7 +5,7 @@ import { isConnected } from '../../api/connection.ts';
 import { downloaded, isStored } from '../../api/offline.ts';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
-import { isLeftOutOfShuffle, withoutHidden } from './hidden-songs.ts';
+import { isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook } from './bookmarks.ts';
 import { isTurnedOff } from './explicit.ts';
 
@@ -21,7 +21,7 @@ export const sayNotDownloaded = (): void => showToast(common.notDownloadedMore);
 /** The downloads that a shuffle of the library may play, in random order. */
 export const shuffledDownloads = (): SongJson[] =>
   shuffle(
-    withoutHidden([...downloaded.peek().songs.values()]).filter(
-      (song) => !isAudiobook(song) && !isTurnedOff(song) && !isLeftOutOfShuffle(song.id),
+    [...downloaded.peek().songs.values()].filter(
+      (song) => !isHidden(song) && !isAudiobook(song) && !isTurnedOff(song) && !isLeftOutOfShuffle(song.id),
     ),
   );

@@ -1,8 +1,9 @@
 // The player's commands. Its state is in now.ts.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { type EntryId, indexOfEntry, newEntryId, nextInQueue } from '../../../lib/music/queue-edits.ts';
+import { type EntryId, indexOfEntry, newEntryId, nextInQueue, shuffle } from '../../../lib/music/queue-edits.ts';
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
+import { firstIndex, songsToQueue } from '../../../lib/playback/next.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
@@ -10,7 +11,7 @@ import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import { withAllowed } from './explicit.ts';
-import { isAmong, isLeftOutOfShuffle } from './hidden-songs.ts';
+import { hidden, isAmong, isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
 import {
   begin,
@@ -146,8 +147,10 @@ function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly Son
 }
 
 /** Plays a list from one of its songs on. */
-export function playSongs(list: readonly SongJson[], requested: Start = {}): void {
-  if (list.length === 0) return;
+export function playSongs(all: readonly SongJson[], asked: Start = {}): void {
+  if (all.length === 0) return;
+  const { songs: list, at: picked } = songsToQueue(all, isHidden, asked.at);
+  const requested = { ...asked, at: picked };
   const isInOrder = requested.isShuffled === undefined && isAudiobook(list[requested.at ?? 0]);
   const [songs, start] = withoutLeftOut(list, isInOrder ? { ...requested, isShuffled: false } : requested);
   const choice = (choices += 1);
@@ -161,7 +164,8 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   if (!requested.some(canPlay)) return sayNotDownloaded();
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
     const firstEntry = startList(songs, start);
-    start.rest?.().then((rest) => {
+    start.rest?.().then((ids) => {
+      const rest = songs.every(isHidden) ? ids : ids.filter((id) => !hidden.peek().has(id));
       if (choice !== choices || rest.length === 0) return;
       void queueSync.update({
         insert: { songs: rest, firstEntry: firstEntry + songs.length, place: 'end', isAdded: false },
@@ -170,19 +174,13 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   });
 }
 
-/** The song that starts a list if the listener chose none. */
-function firstIndex(songs: readonly SongJson[], isShuffled = false): number {
-  if (!isShuffled) return Math.max(0, songs.findIndex(canPlay));
-  const playable = songs.flatMap((song, i) => (canPlay(song) ? i : []));
-  return playable[Math.floor(Math.random() * playable.length)] ?? 0;
-}
-
 /** Replaces the queue with a list, starts playing it, and sends it to the peers.
  *  @returns the id of the first song's entry */
 function startList(songs: readonly SongJson[], start: Start): EntryId {
   const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
   const { isShuffled = before.source.isShuffled, source } = start;
-  const { at: index = firstIndex(songs, start.isShuffled) } = start;
+  const entries = songs.map((song, id) => ({ id, song, isAdded: false }));
+  const { at: index = firstIndex(entries, { isAvailable: ({ song }) => canPlay(song) }, start) } = start;
   // Repeat was meant for the music before the book.
   if (isAudiobook(songs[index])) repeat.value = 'off';
 
@@ -257,6 +255,12 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
 export interface PlayRequest extends Start {
   readonly songs: readonly SongJson[];
 }
+
+/** A list that has no order of its own, such as a genre. It doesn't turn Shuffle on, which would stay on afterwards. */
+export const inRandomOrder = (songs: readonly SongJson[], source?: SourceUpdate): PlayRequest => ({
+  songs: shuffle(songsToShuffle(songs, ({ id }) => isLeftOutOfShuffle(id), source?.href)),
+  source,
+});
 
 /** Plays a list once it has loaded, unless the listener has chosen something else by then. */
 export async function playWhenLoaded(request: Promise<PlayRequest>): Promise<void> {

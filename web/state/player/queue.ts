@@ -1,8 +1,9 @@
 // The part of the queue that this page shows: the songs around the current one. The whole queue is on the peers.
-import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
+import type { QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { countAdded, type EntryList, type Listed, nextPlayable } from '../../../lib/music/queue-edits.ts';
+import { countAdded, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
+import { nextIndex, type Repeat } from '../../../lib/playback/next.ts';
 import { updatedList } from '../../../lib/playback/update-list.ts';
 import { isStored } from '../../api/offline.ts';
 import type { Update } from './queue-updates.ts';
@@ -17,7 +18,7 @@ export interface Entry extends Listed {
 /** The origin of the songs, for naming it and linking back to it. */
 export type Source = Pick<QueueSourceJson, 'href' | 'name'>;
 
-export type Repeat = QueueJson['repeat'];
+export type { Repeat };
 
 export interface Queue extends EntryList<Entry> {
   readonly source: QueueSourceJson;
@@ -51,20 +52,20 @@ export function withUpdate(queue: Queue, update: Update, songs: readonly SongJso
   return { ...queue, ...updatedList(queue, update, { entryOf, songOf: ({ song }) => song.id, isShuffled }) };
 }
 
-/** Leaves out songs that are no longer in the library, unless this browser has stored them.
+/** Leaves out the songs that the queue skips. One that is no longer in the library stays if this browser has stored it.
  *  @param shown its songs are reused, so that the player sees no change where there is none */
 export function queueOf(page: QueuePage, shown: Queue): Queue {
   const { entries: listed, next, offset, length, source } = page;
   const known = new Map(shown.entries.map(({ id, song }) => [id, song]));
-  // On repeat, the first song of a long queue follows the last one.
+  // The next song may lie outside the page, as when a long queue starts over on repeat.
   const wrapped = next && !listed.some(({ id }) => id === next.id) ? [next] : [];
-  const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) => {
+  const entries = [...listed, ...wrapped].flatMap(({ song, isSkipped, ...entry }) => {
     const before = known.get(entry.id);
     // After a failover, the queue may come from a computer that doesn't know the station that is playing.
     const isOnAir = before?.isStation && page.playing && entry.id === page.entry;
     const isKept = song ? before?.id === song.id : isOnAir || (before && isStored(before.id));
     const kept = isKept ? before : song;
-    return kept ? [{ ...entry, song: kept }] : [];
+    return kept && !isSkipped ? [{ ...entry, song: kept }] : [];
   });
   const keptIds = new Set(entries.map(({ id }) => id));
   const played = listed.slice(0, page.index - offset).filter(({ id }) => keptIds.has(id)).length;
@@ -78,12 +79,11 @@ interface Step {
   readonly isSkipped?: (song: SongJson) => boolean;
 }
 
-/** Index of the song after the current one; undefined at the end. */
+/** Index of the song after the current one; undefined at the end. Only a queue that the page has in full starts over. */
 export function indexAfter(queue: Queue, repeat: Repeat, { isAsked, isSkipped }: Step = {}): number | undefined {
-  const song = currentOf(queue)?.song;
-  if (song && repeat === 'one' && !isAsked && !isSkipped?.(song)) return queue.index;
-  const wraps = repeat !== 'off' && queue.before + queue.after === 0;
-  return nextPlayable(queue, wraps, (entry) => !isSkipped?.(entry.song));
+  const index = nextIndex(queue, { repeat, isAsked, canPlay: ({ song }) => !isSkipped?.(song) });
+  const isRepeated = repeat === 'one' && !isAsked && index === queue.index;
+  return queue.before + queue.after === 0 || isRepeated || (index ?? 0) > queue.index ? index : undefined;
 }
 
 type Choice = Pick<Entry, 'isAdded' | 'reason'>;

@@ -1,17 +1,20 @@
 // Remembers the entries around the part of the queue that the page shows, so that long lists keep playing offline.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
-import type { Listed } from '../../../lib/music/queue-edits.ts';
+import { type Listed, removed } from '../../../lib/music/queue-edits.ts';
+import { playableIn } from '../../../lib/playback/next.ts';
 import { api } from '../../api/client.ts';
 import { downloaded } from '../../api/offline.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { firstKept, KEPT_ENTRIES_MAX } from '../../../lib/playback/homecoming.ts';
+import { isHidden } from './hidden-songs.ts';
 import type { Entry, Queue } from './queue.ts';
-import type { Owner } from './shared-queue.ts';
+import { isMine, type Owner, shown as shownQueue } from './shared-queue.ts';
 
 const STORED = 'whole-queue';
 
 type Row = readonly [entry: number, song: string, isAdded: boolean];
+type ListedSong = Listed & { readonly song: SongJson | null; readonly isSkipped?: boolean };
 
 /** The remembered entries. They are matched to a queue by their random ids, so they never apply to another person's. */
 let rows: readonly Row[] | undefined;
@@ -22,12 +25,12 @@ const songs = new Map<string, SongJson>();
 
 const allRows = (): readonly Row[] => (rows ??= storedJson<Row[]>(STORED) ?? []);
 
-export function rememberList(entries: readonly (Listed & { readonly song: SongJson | null })[], index = 0): void {
+export function rememberList(entries: readonly ListedSong[], index = 0): void {
   span = { offset: firstKept(index, entries.length), length: entries.length };
   const kept = entries.slice(span.offset, span.offset + KEPT_ENTRIES_MAX);
   songs.clear();
   for (const { song } of kept) if (song) songs.set(song.id, song);
-  rows = kept.map(({ id, song, isAdded }) => [id, song?.id ?? '', isAdded]);
+  rows = kept.map(({ id, song, isAdded, isSkipped }) => [id, song && !isSkipped ? song.id : '', isAdded]);
   store(STORED, JSON.stringify(rows));
 }
 
@@ -77,6 +80,12 @@ export function withWholeList(queue: Queue): Queue {
       });
 
   const earlier = entriesIn(0, first);
-  const entries = [...earlier, ...queue.entries, ...entriesIn(last + 1)];
-  return { source: queue.source, entries, index: earlier.length + queue.index, before: 0, after: 0 };
+  const whole = {
+    entries: [...earlier, ...queue.entries, ...entriesIn(last + 1)],
+    index: earlier.length + queue.index,
+  };
+  // The listener may have hidden songs since they were remembered.
+  const canPlay = playableIn(whole, { isHidden: ({ song }) => isMine(shownQueue.peek()) && isHidden(song) });
+  const skipped = new Set(whole.entries.flatMap((entry) => (canPlay(entry) ? [] : entry.id)));
+  return { source: queue.source, ...removed(whole, skipped), before: 0, after: 0 };
 }

@@ -10,7 +10,7 @@ import { isBook } from '../../state/library/book-progress.ts';
 import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
-import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
+import { isLiked, toggleLike } from '../../state/library/marks.ts';
 import { addToPlaylist, addToQueue, correct, goToArtistItem, playNext } from '../song-list/song-menu.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
 
@@ -22,12 +22,10 @@ interface Chosen {
   readonly seconds?: number | undefined;
 }
 
-/** An album or book plays in its order. Its hidden files are left out, unless the listener chose one. */
+/** An album or book plays in its order. */
 function albumRequest(source: Source, tracks: readonly TrackJson[], chosen: Chosen = {}): PlayRequest {
   const { song, seconds } = chosen;
-  const wanted = new Set(withoutHidden(tracks));
-  const songs = tracks.filter((one) => one === song || wanted.has(one));
-  return { songs, source, isShuffled: false, at: song && songs.indexOf(song), seconds };
+  return { songs: tracks, source, isShuffled: false, at: song && tracks.indexOf(song), seconds };
 }
 
 export function playBook(album: AlbumJson, tracks: readonly TrackJson[], chosen?: Chosen): void {
@@ -52,8 +50,8 @@ export function playInItsBook(song: SongJson): Promise<void> | undefined {
 export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;
   const everywhere: MenuItem[] = [
-    { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(withoutHidden(tracks)) },
-    { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(withoutHidden(tracks)) },
+    { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(tracks) },
+    { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(tracks) },
   ];
   if (!isBook(tracks))
     everywhere.push({

@@ -26,8 +26,6 @@ interface PlayLampProps {
   readonly isInRow?: boolean;
   /** Whether a press pauses or resumes the player. Default: whether the queue was started from this source. */
   readonly isLoaded?: boolean;
-  /** Set while the page shows only some of its songs. A press then plays those, even if the others are loaded. */
-  readonly isFiltered?: boolean;
   /** Default: Play. */
   readonly text?: string;
   readonly play: () => unknown;
@@ -36,7 +34,7 @@ interface PlayLampProps {
 export function PlayButton(options: PlayLampProps) {
   const { source, disabled = false, isOnCover = false, isInRow = false, text = common.play, play } = options;
   const isSource = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
-  const isHere = options.isLoaded ?? (isSource && !options.isFiltered);
+  const isHere = options.isLoaded ?? isSource;
   const sounds = isHere && isPlaying.value;
 
   const press = (): unknown => (isHere ? toggle() : attempt(play));

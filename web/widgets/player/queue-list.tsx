@@ -8,15 +8,17 @@ import { IconButton } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { date, number, timeOfDay } from '../../locales/format.ts';
 import { titleOf } from '../../components/names.ts';
+import { hidden } from '../../state/player/hidden-songs.ts';
 import { isAtParty } from '../../state/player/party.ts';
 import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import type { List } from '../song-list/list.ts';
 import { SongGrid } from '../song-list/song-grid.tsx';
 import { AutoplaySwitch } from './autoplay-switch.tsx';
 import { clearQueue, moveEntry, removeWithUndo } from '../../state/player/edit-queue.ts';
-import { queue } from '../../state/player/now.ts';
+import { queue, repeat } from '../../state/player/now.ts';
 import { jump } from '../../state/player/player.ts';
 import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
+import { upcomingEntries } from '../../state/player/upcoming.ts';
 import './queue-list.css';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
 import { player as words } from '../../locales/texts.ts';
@@ -45,17 +47,26 @@ async function saveAsPlaylist(): Promise<void> {
   const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
   await saveSongsAsPlaylist(
     words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`),
-    songs.filter((id) => !isStationId(id)).slice(0, PLAYLIST_ITEMS_MAX),
+    songs.filter((id) => !isStationId(id) && !hidden.peek().has(id)).slice(0, PLAYLIST_ITEMS_MAX),
   );
 }
 
+/** @param to its index among the upcoming songs, which leave out those that are skipped */
+function moveTo(entry: Entry, to: number): void {
+  const isOther = ({ id }: Entry): boolean => id !== entry.id;
+  const { entries, index } = queue.peek();
+  const previous = upcomingEntries.peek().later.filter(isOther)[to - 1];
+  moveEntry(entry.id, 1 + (previous ? entries.filter(isOther).indexOf(previous) : index));
+}
+
 function UpNext(): VNode {
-  const { entries, index, after, source } = queue.value;
-  const upcoming = entries.slice(index + 1, index + 1 + SHOWN);
-  const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
+  const { before, after, source } = queue.value;
+  const { later, repeated } = upcomingEntries.value;
+  const upcoming = later.slice(0, SHOWN);
+  const more = later.length - upcoming.length + after;
 
   const [firstAutoplayed] = autoplayed(queue.value);
-  const added = nextInQueue(queue.value).length;
+  const added = nextInQueue({ entries: later, index: -1 }).length;
   const nextFrom = source.name === '' || upcoming.length === 0 ? words.comesNext : words.nextFrom(source.name);
   const headingAt = (i: number): string | undefined => {
     if (firstAutoplayed && upcoming[i] === firstAutoplayed) return words.autoplayed;
@@ -71,14 +82,31 @@ function UpNext(): VNode {
     worksOffline: true,
     remove: { label: words.removeFromQueue, act: remove },
     onMove(moves) {
-      for (const { item, to } of moves) moveEntry(item.id, queue.peek().index + 1 + to);
+      for (const { item, to } of moves) moveTo(item, to);
     },
   };
 
+  // The page may not have the beginning of a long queue.
+  const isWhole = repeat.value === 'one' || (before === 0 && more === 0);
+  const repeats = repeated.length > 0 && (
+    <>
+      <h3>{repeat.value === 'one' ? words.repeatsNext : words.startsOver}</h3>
+      {isWhole && (
+        <SongGrid
+          list={{ ...listOf(repeated.slice(0, SHOWN), words.repeated), isCurrent: () => false }}
+          class="queue-repeated"
+        />
+      )}
+    </>
+  );
+  if (repeats && upcoming.length === 0) return repeats;
+
+  const title = added > 0 ? words.nextInQueue : headingAt(0);
   return (
     <>
+      {repeat.value === 'one' && repeats}
       <div class="heading">
-        <h3>{added > 0 ? words.nextInQueue : headingAt(0)}</h3>
+        <h3>{repeat.value === 'one' && repeats ? words.afterRepeat : title}</h3>
         {added > 0 && !isAtParty.value && (
           <button
             type="button"
@@ -92,6 +120,7 @@ function UpNext(): VNode {
       {upcoming.length === 0 && <p class="soft">{words.nothingNext}</p>}
       <SongGrid list={list} class="queue-next" />
       {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
+      {repeat.value === 'all' && repeats}
     </>
   );
 }

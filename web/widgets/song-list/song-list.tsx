@@ -9,19 +9,15 @@ import type { Source } from '../../state/player/queue.ts';
 import { AlbumCell } from './links.tsx';
 import type { List } from './list.ts';
 import { SongGrid } from './song-grid.tsx';
-import { withoutHidden } from '../../state/library/marks.ts';
 import { ColumnHeads } from './column-heads.tsx';
 
 /** A longer list draws only the rows that are on the screen. */
 const SHORT_MAX = 150;
 
-/** Hidden songs are left out, unless the listener chose one. */
 function playFrom<T extends SongJson>(songs: readonly T[], song: T, source: Source): void {
-  const wanted = new Set<SongJson>(withoutHidden(songs));
-  const playable = songs.filter((one) => one === song || wanted.has(one));
-  const at = playable.indexOf(song);
-  const first = Math.max(0, Math.min(at, playable.length - PLAYLIST_ITEMS_MAX));
-  playSongs(playable.slice(first, first + PLAYLIST_ITEMS_MAX), { at: at - first, source });
+  const at = songs.indexOf(song);
+  const first = Math.max(0, Math.min(at, songs.length - PLAYLIST_ITEMS_MAX));
+  playSongs(songs.slice(first, first + PLAYLIST_ITEMS_MAX), { at: at - first, source });
 }
 
 interface SongListProps<T extends SongJson> {

@@ -1,5 +1,6 @@
 // Actions for songs, in the menu of each song and of a selection.
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { songsToQueue } from '../../../lib/playback/next.ts';
 import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
@@ -7,15 +8,14 @@ import { lazyModule } from '../../components/lazy-module.ts';
 import { linkItem, type MenuItem } from '../../components/menu.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
-import { addSongs, takeOut } from '../../state/player/edit-queue.ts';
-import { queue } from '../../state/player/now.ts';
+import { addSongs, takeBackPicks } from '../../state/player/edit-queue.ts';
 import { hide, isHidden, isLiked, setLiked, recordingOf, unhide } from '../../state/library/marks.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { runOrExplain } from '../../components/needs-computer.tsx';
 import { isSongOutOfReach } from '../../components/download-mark.tsx';
 
 function enqueue(songs: readonly SongJson[], where: 'next' | 'queue', message: (count: number) => string): void {
-  const playable = songs.filter((song) => !isSongOutOfReach(song));
+  const playable = songsToQueue(songs, isHidden).songs.filter((song) => !isSongOutOfReach(song));
   if (playable.length === 0 && songs.length > 0) showToast(common.notDownloadedMore);
   else addSongs(playable, where, message(playable.length));
 }
@@ -42,12 +42,6 @@ export async function correct(songs: readonly SongJson[]): Promise<void> {
   openSheet(correctSheet(songs));
 }
 
-/** Hides songs and takes them out of the queue. Undo reverses both. */
-async function neverPlay(songs: readonly SongJson[]): Promise<void> {
-  const hidden = new Set(songs.map(recordingOf));
-  await hide(songs, () => takeOut(queue.peek().entries.filter(({ song }) => hidden.has(recordingOf(song)))));
-}
-
 /** Edit info is rarely needed, so it is in Details for one song, and in the menu only for several. */
 function editItems(songs: readonly SongJson[]): MenuItem[] {
   if (isGuest.value || songs.length === 0 || songs.some(({ isStation }) => isStation)) return [];
@@ -57,7 +51,7 @@ function editItems(songs: readonly SongJson[]): MenuItem[] {
 function hideItems(songs: readonly SongJson[]): MenuItem[] {
   if (isGuest.value) return [];
   if (songs.every(isHidden)) return [{ icon: 'play', text: words.playAgain, act: () => unhide(songs) }];
-  return [{ icon: 'close', text: words.never, act: () => neverPlay(songs) }];
+  return [{ icon: 'close', text: words.never, act: () => hide(songs, () => takeBackPicks(songs)) }];
 }
 
 function saveItems(songs: readonly SongJson[]): MenuItem[] {

@@ -86,7 +86,7 @@ t.test('nobody else moves the place of someone whose listening is shared, until 
     await attempt();
     t.strictSame(await places(), ['1:2'], way);
   }
-  await anna.ask(QUEUE, { playing: true });
+  await anna.ask(QUEUE, { playing: true, positionMs: 5_000 });
   t.equal(...(await eventually(async () => (await places()).includes('2:0'), true)));
 });
 

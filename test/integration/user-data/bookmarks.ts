@@ -24,7 +24,7 @@ const options = { knowsSong: () => true, onError: (error: unknown) => t.error(er
 const { apps, as, songs } = await houseWithEveryRole(t);
 const id = `so-${songs[0]}`;
 
-t.test('the last write wins, including a removal, and unreadable values are ignored', async (t) => {
+t.test('the greatest stamp wins until a removal, and unreadable values are ignored', async (t) => {
   const { people, says } = peopleInMemory(options);
   const after = async (origin: PeerId, fields: readonly unknown[] | null): Promise<number | undefined> => {
     says(origin, KEY, fields && encode(fields));
@@ -32,7 +32,7 @@ t.test('the last write wins, including a removal, and unreadable values are igno
     return people.bookmarks.positionOf(ANNA.profile, MP3);
   };
   t.equal(await after(ATTIC, [900, '', 1, 9]), 900);
-  t.equal(await after(HALL, [100, '', 1, 2]), 100);
+  t.equal(await after(HALL, [100, '', 1, 2]), 900);
   t.equal(await after(ATTIC, ['nonsense']), 100);
   t.equal(await after(ATTIC, null), undefined);
 });

@@ -1,7 +1,7 @@
 // Keeps an <audio> element playing on a locked iPhone or iPad.
 import { isIos } from '../../components/platform.ts';
 
-/** `timeupdate` fires about four times a second. */
+/** `timeupdate` fires about four times a second, at any speed. */
 const EARLY_SECONDS = 0.3;
 
 /** @param startNext called just before a song ends in the background, because iOS may release the audio session at the end */
@@ -12,6 +12,7 @@ export function prepareForIos(audio: HTMLAudioElement, startNext: () => void): v
   // WebKit permits sound for each element separately, once it has been loaded during a tap.
   addEventListener('click', () => audio.src || audio.load(), { once: true, capture: true });
   audio.addEventListener('timeupdate', () => {
-    if (document.hidden && !audio.paused && audio.duration - audio.currentTime < EARLY_SECONDS) startNext();
+    const secondsLeft = (audio.duration - audio.currentTime) / audio.playbackRate;
+    if (document.hidden && !audio.paused && secondsLeft < EARLY_SECONDS) startNext();
   });
 }

@@ -4,7 +4,7 @@ import { provideAddress } from '../../api/browser-address.ts';
 import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { AudioFocus } from '../engine/audio-focus.ts';
-import { current, isBook, isPlaying, jumps, position, speed } from './now.ts';
+import { current, isBook, isPlaying, jumps, secondsNow, speed } from './now.ts';
 import { seek, toggle } from './player.ts';
 import { playsHere } from './shared-queue.ts';
 import { skipBack, skipForward, stepBy } from './skip.ts';
@@ -63,7 +63,7 @@ export function followMediaKeys(): void {
     const duration = (current.value?.durationMs ?? 0) / 1000;
     // The system advances the position by itself, so it only needs an update after a new song, a pause or a jump.
     void jumps.value;
-    const at = Math.min(duration, position.peek());
+    const at = Math.max(0, Math.min(duration, secondsNow()));
     if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: speed.value });
     else mediaSession.setPositionState();
   });

@@ -3,7 +3,7 @@
 // A renewal is the position that devices store every minute while they play a long recording.
 import type { DeviceId } from '../../lib/ids.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
-import type { Clock, Millis, WallClock } from '../../lib/time.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { HouseQueue, Remote } from '../playback/remote.ts';
 import { queueKey } from '../user-data/queues/queues.ts';
 
@@ -14,14 +14,15 @@ export interface AbsenceOptions {
   readonly remote: Pick<Remote, 'pauseWhereLastHeard' | 'queues'>;
   /** This computer's own speaker. */
   readonly speaker: DeviceId;
-  readonly clock: Pick<Clock, 'now' | 'wall'>;
+  /** It has to count the time asleep (lib/awake.ts). The wall clock does, but also jumps when it is corrected. */
+  readonly clock: Pick<Clock, 'now'>;
   /** Called when the speakers have to look at their queues again. */
   readonly onReturn: () => void;
 }
 
 export class Absence {
   readonly #options: AbsenceOptions;
-  #checked: { readonly at: Millis; readonly wall: WallClock } | undefined;
+  #checkedAt: Millis | undefined;
   /** The last renewal of each queue that was playing when this computer came back. */
   #renewals: Promise<ReadonlyMap<string, Millis | undefined>> = Promise.resolve(new Map());
 
@@ -31,13 +32,10 @@ export class Absence {
 
   /** Call this at the start, and then every second. */
   check(): void {
-    const { clock } = this.#options;
-    const before = this.#checked;
-    const now = { at: clock.now(), wall: clock.wall() };
-    this.#checked = now;
+    const now = this.#options.clock.now();
+    const gapMs = now - (this.#checkedAt ?? -Infinity);
+    this.#checkedAt = now;
 
-    // The monotonic clock stops during sleep on some systems.
-    const gapMs = before ? Math.max(now.at - before.at, now.wall - before.wall) : Infinity;
     // Reading the queues only fails while the peer stops or switches networks.
     if (gapMs > GAP_MS_MAX) this.#renewals = this.#comeBack().catch(() => new Map());
   }
@@ -46,7 +44,7 @@ export class Absence {
    *  it, and then its next renewal says so. */
   async isOutdated(house: HouseQueue): Promise<boolean> {
     // A request may be the first thing that happens after a sleep.
-    if (this.#checked) this.check();
+    if (this.#checkedAt !== undefined) this.check();
 
     const renewal = (await this.#renewals).get(queueKey(house));
     return renewal !== undefined && renewal === house.queue.sounding?.placeAt;

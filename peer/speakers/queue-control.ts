@@ -1,6 +1,7 @@
 // The access that a speaker has to the queues. A web app does the same through the HTTP API.
 import type { ApiEventKind } from '../../lib/api/events.ts';
-import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
+import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
+import { awakeClock } from '../../lib/awake.ts';
 import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { LEVELLING_NEARBY_SONGS } from '../../lib/limits.ts';
@@ -9,6 +10,7 @@ import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
 import { isNetworkSpeakerId, speakerIdOf } from '../playback/open-devices.ts';
 import { queuePageJson } from '../playback/queue-json.ts';
+import type { ResolvedUpdate } from '../playback/remote-control.ts';
 import { Viewer } from '../user-data/viewer.ts';
 import { Absence } from './absence.ts';
 
@@ -23,7 +25,7 @@ export interface QueueControl {
    *  volume levelling needs for this song and the next. For a network speaker, it holds no entries. */
   playingOn(device: DeviceId): Promise<QueuePageJson | undefined>;
   settingsOf(device: DeviceId): Promise<{ readonly volume?: number | undefined; readonly lateMs: Millis }>;
-  update(queue: Pick<QueueJson, 'person' | 'id'>, update: QueueUpdate): Promise<unknown>;
+  update(queue: Pick<QueueJson, 'person' | 'id'>, update: ResolvedUpdate): Promise<unknown>;
   record(kind: 'plays' | 'skips', person: string, song: SongId, listened: Listened): Promise<unknown>;
   /** Reports how far the device is from the queue's position. */
   reportOffset(device: DeviceId, offMs: Millis): void;
@@ -38,7 +40,7 @@ export function createQueueControl(core: Core): QueueControl {
   const absence = new Absence({
     remote: core.remote,
     speaker: speakerIdOf(core.id),
-    clock: systemClock,
+    clock: awakeClock(systemClock),
     onReturn: () => core.emit('playing'),
   });
 

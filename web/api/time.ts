@@ -10,8 +10,8 @@ export const networkNow = (): number => clock.now();
 /** Computers' clocks drift apart by less than this fraction of the elapsed time. */
 const DRIFT = 0.000_1;
 
-/** If the page's clock is behind by this much more than its possible error, it must have stopped for a while. */
-const BEHIND_MS = 1_000;
+/** If the page's clock is off by this much more than its possible error, one of the clocks has stopped or jumped. */
+const APART_MS = 1_000;
 
 /** The clock's greatest possible error when it was last set, and `performance.now()` at that moment. */
 let set = { errorMs: Infinity, at: 0 };
@@ -30,9 +30,10 @@ function correct({ least, most }: ClockOffset, isSmooth = false): void {
 export function applyTimeSample(houseMs: number, askedAt: number): void {
   const least = houseMs - networkNow();
   const most = least + performance.now() - askedAt;
-  // On some systems the page's clock stops while the device sleeps.
-  const hasFallenBehind = least > errorNow() + BEHIND_MS;
-  if (!isKept && (hasFallenBehind || (most - least) / 2 < errorNow())) correct({ least, most });
+  // On some systems the page's clock stops while the device sleeps. The house's goes back if its only computer
+  // restarts after a correction of its clock.
+  const isApart = Math.max(least, -most) > errorNow() + APART_MS;
+  if (!isKept && (isApart || (most - least) / 2 < errorNow())) correct({ least, most });
 }
 
 const askHouse = async (): Promise<number> => (await api('GET /api/time')).houseMs;

@@ -2,6 +2,8 @@
 import t, { type Test } from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { anchorAt, correctionOf, isRenewalDue, RENEWAL_MS, secondsAt } from '../../../lib/playback/follower.ts';
+import { awakeClock } from '../../../lib/awake.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { toQueuesJson } from '../../../peer/playback/queue-json.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
@@ -161,10 +163,12 @@ function withAbsence(t: Test) {
   const house = listening(t);
   const { remote, clock } = house;
   let sleptMs = 0;
+  let stepMs = 0;
+  const system = { ...systemClock, now: () => clock.now, wall: () => clock.now + sleptMs + stepMs };
   const absence = new Absence({
     remote,
     speaker: KITCHEN,
-    clock: { now: () => clock.now, wall: () => clock.now + sleptMs },
+    clock: awakeClock(system, () => clock.now + sleptMs),
     onReturn() {},
   });
   const isOutdated = async () => absence.isOutdated(await house.stored());
@@ -175,7 +179,8 @@ function withAbsence(t: Test) {
       clock.now += 1_000;
     }
   };
-  return { ...house, absence, isOutdated, listen, suspend: (ms: number) => (sleptMs += ms) };
+  const suspend = (ms: number) => (sleptMs += ms);
+  return { ...house, absence, isOutdated, listen, suspend, stepClock: (ms: number) => (stepMs += ms) };
 }
 
 t.test('a speaker that starts or wakes pauses its long recording where it was last heard', async (t) => {
@@ -192,7 +197,23 @@ t.test('a speaker that starts or wakes pauses its long recording where it was la
 
   suspend(HOUR_MS);
   await isOutdated();
-  t.same(await place(), [21_000, false], 'after a sleep that only the wall clock has counted');
+  t.same(await place(), [21_000, false], 'after a sleep that the monotonic clock has missed');
+});
+
+t.test('a clock that is corrected in either direction stops no book, and hides no sleep', async (t) => {
+  const { play, place, absence, listen, suspend, stepClock } = withAbsence(t);
+  absence.check();
+  await play([BOOK], { renewedBy: KITCHEN });
+  for (const stepMs of [HOUR_MS, -2 * HOUR_MS]) {
+    stepClock(stepMs);
+    await listen(10);
+  }
+  t.same(await place(), [20_000, true]);
+
+  suspend(HOUR_MS);
+  stepClock(-HOUR_MS);
+  await listen(1);
+  t.same(await place(), [0, false]);
 });
 
 t.test('a computer that comes back stops nothing that others may be playing', async (t) => {

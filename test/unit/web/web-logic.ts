@@ -243,6 +243,11 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   t.ok(error() < 1, 'a quicker one counts more');
   applyTimeSample(houseMs(), performance.now() - 60);
   t.ok(error() < 1, 'a slower one counts for nothing');
+  for (const stepMs of [-3_600_000, 0]) {
+    applyTimeSample(houseMs() + stepMs, performance.now() - 60);
+    t.ok(Math.abs(networkNow() - houseMs() - stepMs) < 31, "unless the house's clock has jumped, in either direction");
+  }
+  applyTimeSample(houseMs() - 2, performance.now() - 4);
   Reflect.deleteProperty(performance, 'now');
   const asked = new Promise<void>((resolve) => {
     let questions = 0;

@@ -2,6 +2,7 @@
 // One mpv plays as many songs in a row as it can, without gaps. Other players are started once for each song.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
+import { afterFailure, type Streak } from '../../lib/playback/failures.ts';
 import { systemClock } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
@@ -21,9 +22,6 @@ export interface PlaySongsOptions {
   /** Is told what was played and skipped. */
   readonly recorder: Recorder;
 }
-
-/** Playback stops after this many failures in a row, because the next song would probably fail too. */
-const FAILURES_MAX = 3;
 
 /** The state of one player process, which may play several songs. */
 interface PlayerRun {
@@ -52,7 +50,7 @@ class Playback {
   readonly #upcoming: Upcoming<SongJson>;
   readonly #options: PlaySongsOptions;
   readonly #leveller: Leveller;
-  #failuresInRow = 0;
+  #failures: Streak | undefined;
   #hasPlayed = false;
 
   constructor(client: Client, upcoming: Upcoming<SongJson>, options: PlaySongsOptions) {
@@ -136,7 +134,7 @@ class Playback {
   }
 
   #recordSuccess(): void {
-    this.#failuresInRow = 0;
+    this.#failures = undefined;
     this.#hasPlayed = true;
   }
 
@@ -152,17 +150,17 @@ class Playback {
       return 'continue';
     }
 
-    this.#failuresInRow += 1;
-    const givesUp = this.#failuresInRow === FAILURES_MAX || (await this.#hasEverySongFailed());
+    const hasNext = (await this.#upcoming.peek(0)) !== undefined;
+    const failure = { song, atMs: systemClock.now(), hasNext, isFinal: !hasNext && !this.#hasPlayed };
+    const { reaction, streak } = afterFailure(failure, this.#failures);
+    this.#failures = streak;
+
+    const givesUp = reaction !== 'skip';
     const reason = await whyUnreadable(this.#client, song);
     if (givesUp && reason === undefined) throw error;
 
     reportLeftOut(song, reason ?? messageOf(error));
     return givesUp ? 'stop' : 'continue';
-  }
-
-  async #hasEverySongFailed(): Promise<boolean> {
-    return !this.#hasPlayed && (await this.#upcoming.peek(0)) === undefined;
   }
 }
 

@@ -65,6 +65,7 @@ export type OutageJson = Infer<typeof OutageSchema>;
 
 const TimeSchema = object({
   houseMs: number({ description: 'Fractional milliseconds, close to Unix time' }),
+  steadyMs: number({ description: "This computer's own clock, which counts the time asleep and is never corrected" }),
 });
 
 export const houseRoutes = {

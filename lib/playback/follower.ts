@@ -54,6 +54,10 @@ export const correctionOf = (timeline: Timeline, actual: Anchor): Anchor & { rea
 /** The primary device reports to the queue for all of its devices. */
 export const isPrimary = (devices: readonly string[], device: string): boolean => devices[0] === device;
 
+/** A device's place in the order of a group. Undefined if it is playing alone. */
+export const turnOf = (devices: readonly string[], device: string): number | undefined =>
+  devices.length > 1 ? devices.indexOf(device) : undefined;
+
 /** The delay before a device reports a new song, if the queue hasn't moved on by then. The devices take turns, because
  *  the primary one may be offline. Undefined for a device that isn't playing the queue. */
 export function reportDelayMs(devices: readonly string[], device: string): Millis | undefined {
@@ -73,6 +77,34 @@ export function isRenewalDue(
 
   const dueAfterMs = renewalIntervalMs(speed) + Math.min(delayMs, RENEWAL_DELAY_MS_MAX);
   return renewedAtMs === null || now - renewedAtMs >= dueAfterMs;
+}
+
+/** The position of the last renewal, or else the one that a queue had when it was read. */
+export const lastStoredMs = (queue: Timeline & Pick<QueueJson, 'renewedAtMs'>): Millis =>
+  Math.max(0, Math.round(1_000 * secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs)));
+
+export interface Hearing<Device> {
+  readonly device: Device;
+  readonly now: Millis;
+  /** The position that the player is at. Without it, a renewal stores the queue's own. */
+  readonly heard: Anchor | undefined;
+  /** A smaller drift isn't worth an update. */
+  readonly driftSecondsMax: number;
+}
+
+/** Decides which position a device stores while it plays: its own if that has drifted, and otherwise the queue's, if a
+ *  renewal is due. In a group, drift is corrected in the player. @returns undefined if there is nothing to store */
+export function correctionFor<Device extends string>(
+  queue: Timeline & Pick<QueueJson, 'devices' | 'renewedAtMs'>,
+  { device, now, heard, driftSecondsMax }: Hearing<Device>,
+): (ReturnType<typeof correctionOf> & { readonly renewedBy?: Device }) | undefined {
+  const driftSeconds = heard ? Math.abs(secondsAt(queue, heard.placeAtMs) - heard.positionMs / 1_000) : 0;
+  const drifted = queue.devices.length === 1 && driftSeconds >= driftSecondsMax ? heard : undefined;
+  const renews = isRenewalDue(queue, device, now);
+  if (!drifted && !renews) return undefined;
+
+  const actual = drifted ?? anchorAt(secondsAt(queue, now), now);
+  return { ...correctionOf(queue, actual), ...(renews && { renewedBy: device }) };
 }
 
 export interface PlayerState {

@@ -84,10 +84,3 @@ export const hasPlace = (recording: Recording | undefined): boolean =>
 /** Whether two files are heard as one text. */
 export const areOneBook = (a: Recording | undefined, b: Recording | undefined): boolean =>
   a?.kind === 'part' && b?.kind === 'part' && (a.book ?? a.id) === (b.book ?? b.id);
-
-/** Whether a player pauses at a recording that it can't play, as when its disk is unplugged. Moving on, or back to the
- *  start of the queue, would lose the place. Long pieces of music are skipped like songs while another one follows. */
-export const pausesOnFailure = (
-  { genre, durationMs }: { readonly genre: readonly string[]; readonly durationMs: Millis },
-  { hasNext }: { readonly hasNext: boolean },
-): boolean => genre.some(isAudiobookGenre) || (durationMs >= LONG_MS && !hasNext);

@@ -5,6 +5,7 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { RENDERER_START_MS_MAX, RENDERER_TIMEOUT_MS } from '../../lib/limits.ts';
+import { FAILURES_IN_ROW_MAX } from '../../lib/playback/failures.ts';
 import { type Clock, type Millis, sleep, systemClock } from '../../lib/time.ts';
 import type { Output, OutputEvent, Place } from './output.ts';
 import { NOT_REQUESTED, NOT_STARTED, type Problem, problemOf, songProblemOf, STALLED } from './problem.ts';
@@ -68,8 +69,6 @@ const STALLED_MS: Millis = 3_000;
 const STALLED_MS_MAX: Millis = 20_000;
 /** Requests may fail for this long, which is enough for a lost packet or two on Wi-Fi. */
 const FAILING_MS_MAX: Millis = 5_000;
-/** After this many songs in a row, the songs are not to blame. */
-const FAILED_SONGS_MAX = 3;
 
 const isRefusal = (error: unknown): boolean => codeOf(error) === 'UNSUPPORTED';
 
@@ -493,12 +492,12 @@ export class RendererOutput implements Output<SongJson> {
   }
 
   async #failSong({ why, code }: Problem): Promise<void> {
-    // The speaker tries a station again, and decides when to give up.
+    // The speaker tries a station again. For songs, the driver steps in first, as another computer may do better.
     if (!(this.#jump ?? this.#stream)?.song.isStation) this.#failedSongs += 1;
-    if (this.#failedSongs >= FAILED_SONGS_MAX)
+    if (this.#failedSongs >= FAILURES_IN_ROW_MAX)
       return this.#lose({
         kind: 'failed',
-        why: `${FAILED_SONGS_MAX} songs in a row could not be played: ${why}`,
+        why: `${FAILURES_IN_ROW_MAX} songs in a row could not be played: ${why}`,
         code,
       });
 

@@ -22,16 +22,17 @@ export function gainIn({ entries = [], song: current }: QueuePageJson, entry: En
 
 /** The song that the output is playing. It keeps the gain that it began with. */
 export interface Playing extends Levelled {
-  readonly queue: QueuePageJson;
-  readonly entry: EntryId;
+  queue: QueuePageJson;
+  /** It is ahead of the queue's entry from when the output moves on by itself until the queue has caught up. */
+  entry: EntryId;
   /** The entry that the output has preloaded. */
-  readonly next: NextEntry | undefined;
+  next?: NextEntry | undefined;
   readonly listening: Listening;
   readonly drift: DriftCorrector;
   /** How often it was started again after being cut off. */
-  readonly restarts: number;
+  restarts: number;
   /** Whether the output has said that it can't play the song. */
-  readonly hasFailed?: boolean;
+  hasFailed?: boolean;
 }
 
 interface NextEntry extends Levelled {

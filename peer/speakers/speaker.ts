@@ -1,23 +1,22 @@
-// A speaker plays its queue through an output, by the rules in lib/playback that the web app follows too.
-// Changes flow both ways. When the queue changes, the output is told to load, seek or pause. When the output starts,
-// drifts or reaches the next song, the queue is updated. Both kinds of work run one at a time.
-//
-// A long recording, such as an audiobook, is resumed where it was left. While it plays, its position is stored in the
-// queue every minute, which the API calls a renewal.
+// Carries out the decisions of lib/playback on an output, so that a speaker follows its queue as the web app does.
+// When the queue changes, the output is told to load, seek or pause. When the output starts, drifts, fails or reaches
+// the next song, the queue is updated. Both kinds of work run one at a time.
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
+import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import { STATION_OUTAGE_MS_MAX } from '../../lib/limits.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
+import { afterFailure, type Streak } from '../../lib/playback/failures.ts';
 import * as follower from '../../lib/playback/follower.ts';
-import { pausesOnFailure } from '../../lib/playback/resumable.ts';
+import { NOT_HEARD_NOW } from '../../lib/playback/playhead.ts';
+import { START_MS } from '../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
+import type { ResolvedUpdate } from '../playback/remote-control.ts';
 import { DriftCorrector } from './drift-corrector.ts';
 import type { Output, OutputEvent, OutputSource } from './output.ts';
 import type { Problem } from './problem.ts';
@@ -52,14 +51,8 @@ const CUT_OFF_SECONDS = 3;
 /** Replacing the next track later than this before the end of a song could be heard. */
 const RELOAD_NEXT_SECONDS = 3;
 
-/** Only the queue of a long recording has `renewedAtMs`. */
-const isLongRecording = (queue: QueueJson): boolean => queue.renewedAtMs !== undefined;
-
-/** Whether a long recording is playing whose position no device has stored yet. */
-const awaitsFirstRenewal = (queue: QueueJson): boolean => queue.renewedAtMs === null;
-
-/** The position of the last renewal, or else the one at which playback began. */
-const lastStoredSeconds = (queue: QueueJson): number => follower.secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs);
+/** Identifies a queue's state, which changes with each update. */
+const stateOf = ({ id, entry, savedAtMs }: QueueJson): string => `${id} ${entry} ${savedAtMs}`;
 
 /** Whether the output has gone on to the next song by itself, and the queue hasn't caught up yet. */
 const isAheadOfQueue = ({ queue, entry }: Playing): boolean => queue.entry !== entry;
@@ -81,8 +74,9 @@ export class Speaker<Track> {
   #isSongOver = false;
   /** Counts the tracks that were loaded, to recognise events about an earlier one. */
   #loads = 0;
-  /** The entry of a station that keeps failing, and the time of its first failure. */
-  #outage: { readonly entry: EntryId; readonly since: Millis } | undefined;
+  #failures: Streak | undefined;
+  /** The state of a group's queue that this speaker couldn't play. It stays silent until that changes. */
+  #failedState: string | undefined;
 
   constructor(options: SpeakerOptions<Track>) {
     this.#options = options;
@@ -117,42 +111,13 @@ export class Speaker<Track> {
     await this.#output?.close();
   }
 
-  // --- storing the position
-
   #tick(): void {
-    if (this.#isPaused || this.#output?.isLoading) return;
+    if (!this.#playing || this.#isPaused || this.#output?.isLoading) return;
 
-    this.#playing?.listening.tick();
-    if (this.#isRenewalDue()) this.#enqueue(() => this.#renewPositionIfDue());
-  }
-
-  #isRenewalDue(): boolean {
     const { device, now } = this.#options;
-    const playing = this.#playing;
-    if (!playing || isAheadOfQueue(playing) || this.#isPaused || this.#output?.isLoading) return false;
-
-    return follower.isRenewalDue(playing.queue, device, now());
-  }
-
-  /** Stores the position in a long recording, so that a power cut leaves the queue there. */
-  async #renewPositionIfDue(): Promise<void> {
-    const { queues, device, now } = this.#options;
-    const queue = this.#playing?.queue;
-    if (!queue || !this.#isRenewalDue()) return;
-
-    // If this computer has slept, the queue has run on unheard (absence.ts), and that position must not be stored.
-    const isStillPlaying = (await queues.playingOn(device)) !== undefined;
-    if (!isStillPlaying) return;
-
-    // The queue's own position is stored the first time, when the output may still report its former position, and in a
-    // group, whose devices all follow the queue.
-    const followsQueue = awaitsFirstRenewal(queue) || queue.devices.length > 1;
-    const place = followsQueue ? undefined : await this.#output?.place();
-    if (!followsQueue && !place) return;
-
-    const time = now();
-    const anchor = place ? this.#timing.anchorOf(place) : follower.anchorAt(follower.secondsAt(queue, time), time);
-    await this.#updateQueue({ ...follower.correctionOf(queue, anchor), renewedBy: device });
+    this.#playing.listening.tick();
+    if (follower.isRenewalDue(this.#playing.queue, device, now())) this.#enqueue(() => this.#reportPosition());
+    if (this.#failures) this.#enqueueEvent(() => this.#forgetFailuresIfHeard());
   }
 
   // --- following the queue
@@ -171,13 +136,6 @@ export class Speaker<Track> {
     this.#serving = undefined;
     unsubscribe();
     disconnect?.();
-  }
-
-  /** Pauses the queue if no other device is playing it. */
-  async #pauseIfAlone(): Promise<void> {
-    if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
-    const place = await this.#output?.place();
-    await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing: false }).catch(() => undefined);
   }
 
   /** Catches up with the queue, once for any number of changes. */
@@ -210,7 +168,11 @@ export class Speaker<Track> {
     if (!output) return this.#serving?.abort();
 
     const [queue, settings] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
-    if (!queue?.song || queue.entry === null) return this.#pause();
+    if (!queue?.song || queue.entry === null) {
+      this.#failures = undefined;
+      return this.#pause();
+    }
+    if (stateOf(queue) === this.#failedState) return;
 
     if (output.mixer) {
       output.mixer.volume = (settings.volume ?? 100) / 100;
@@ -222,7 +184,7 @@ export class Speaker<Track> {
     const before = this.#playing;
     const hasSong =
       before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
-    const position = hasSong && !this.#isPaused && (await this.#measure(output, before));
+    const position = hasSong && !this.#isPaused && (await this.#measure(output, before, queue));
     const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
     // A station has no position to seek to, and a pause ends its stream.
     const stationAction = hasSong && !this.#isPaused ? 'none' : 'load';
@@ -234,31 +196,32 @@ export class Speaker<Track> {
     if (action === 'resume') output.resume();
 
     this.#isPaused = false;
-    if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
+    if (hasSong && this.#playing) Object.assign(this.#playing, { queue, entry: queue.entry });
     else this.#beginSong(queue, queue.entry, levelled);
 
     // Only a long recording can be played at another speed.
-    if (isLongRecording(queue)) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
+    if (queue.renewedAtMs !== undefined) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
     await this.#prepareNext();
-    await this.#renewPositionIfDue();
+    if (queue.renewedAtMs === null && !output.isLoading) await this.#reportPosition();
   }
 
   /** The output's position, and the one that it should have if it is loading or reports none. */
-  async #measure(output: Output<Track>, playing: Playing): Promise<Partial<follower.PlayerState>> {
+  async #measure(output: Output<Track>, playing: Playing, queue: QueueJson): Promise<Partial<follower.PlayerState>> {
     const place = await output.place();
     // The output may already be in the next song. Seeking to the queue's position there would skip that song.
     if (this.#isSongOver) return {};
-    return {
-      seconds: place?.seconds,
-      expectedSeconds: place && !output.isLoading ? undefined : this.#timing.targetOf(playing),
-    };
+    if (place && !output.isLoading) return { seconds: place.seconds };
+
+    // The output has just begun this song, and the queue may have gone to the person's place in it.
+    const isRedirected = isAheadOfQueue(playing) && queue.positionMs >= START_MS;
+    return { seconds: place?.seconds, expectedSeconds: isRedirected ? 0 : this.#timing.targetOf(playing) };
   }
 
   async #load({ song, gainDb }: Levelled, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
     const track = await this.#options.source.trackOf(song, gainDb);
     this.#loads += 1;
     this.#output?.play(track, { atSeconds: this.#timing.recordSeek(queue), paused });
-    this.#playing &&= { ...this.#playing, next: undefined };
+    if (this.#playing) this.#playing.next = undefined;
   }
 
   /** Keeps the output in sync with the other devices of the queue. */
@@ -267,24 +230,21 @@ export class Speaker<Track> {
     const output = this.#output;
     if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
 
+    const { queue } = playing;
     const heard = await output.place();
     const seconds = this.#timing.targetOf(playing);
-    if (!heard || playing !== this.#playing || seconds === undefined) return;
+    if (!heard || queue !== this.#playing?.queue || playing !== this.#playing || seconds === undefined) return;
 
     const should = { seconds, atMs: systemClock.now() };
     const correction = playing.drift.correct({ should, heard });
-    this.#reportOffset((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
     if (correction.kind === 'speed') output.mixer.speed = correction.speed;
     else output.seek(correction.seconds);
-  }
 
-  #reportOffset(offMs: Millis): void {
-    if (!this.#offsets.shouldReport(offMs, systemClock.now())) return;
-    this.#options.queues.reportOffset(this.#options.device, offMs);
+    const offMs = (heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs;
+    if (this.#offsets.shouldReport(offMs, should.atMs)) this.#options.queues.reportOffset(this.#options.device, offMs);
   }
 
   #pause(): void {
-    this.#outage = undefined;
     this.#isPaused = true;
     this.#output?.pause();
   }
@@ -307,8 +267,7 @@ export class Speaker<Track> {
       },
     });
 
-    const drift = new DriftCorrector();
-    this.#playing = { queue, entry, song, gainDb, next: undefined, listening, drift, restarts: 0 };
+    this.#playing = { queue, entry, song, gainDb, listening, drift: new DriftCorrector(), restarts: 0 };
   }
 
   /** Preloads the next song for gapless playback. */
@@ -322,7 +281,7 @@ export class Speaker<Track> {
     const isSameSong = next?.song.id === loaded?.song.id;
     const isKept = isSameSong && (next?.gainDb === loaded?.gainDb || !this.#canRelevel(playing));
 
-    this.#playing = { ...playing, next: isKept && next && loaded ? { ...next, gainDb: loaded.gainDb } : next };
+    playing.next = isKept && next && loaded ? { ...next, gainDb: loaded.gainDb } : next;
     if (!isKept) this.#output?.next(next && (await this.#options.source.trackOf(next.song, next.gainDb)));
   }
 
@@ -335,41 +294,27 @@ export class Speaker<Track> {
   // --- handling the output's events
 
   #onEvent(event: OutputEvent): void {
-    if (this.#playing?.song.isStation) {
-      if (event.kind === 'playing') this.#outage = undefined;
-      if (event.kind === 'playing' || event.kind === 'moved') return;
-      if (event.kind === 'ended') return this.#retryStation(this.#playing.entry);
-    }
-
-    if (event.kind === 'next' || event.kind === 'ended') {
-      this.#isSongOver = true;
-      this.#enqueue(async () => void (this.#isSongOver = false));
-    }
-
     switch (event.kind) {
       case 'playing':
-        return this.#enqueue(() => this.#reportStart());
-      case 'next':
-        return this.#enqueueEvent(() => this.#recoverOrMoveOn(() => this.#advance()));
-      case 'ended':
-        return this.#enqueueEvent(() => this.#recoverOrMoveOn(() => this.#endSong()));
       case 'moved':
-        return this.#enqueueEvent(() => this.#reportDrift());
+        if (this.#playing?.song.isStation && event.kind === 'playing') this.#failures = undefined;
+        return this.#enqueueEvent(() => this.#reportPosition(event.kind));
+      case 'next':
+      case 'ended':
+        this.#isSongOver = true;
+        this.#enqueue(async () => void (this.#isSongOver = false));
+        return this.#enqueueEvent(() => this.#onTrackOver(event.kind));
       case 'paused':
       case 'resumed':
         return this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
       case 'trouble':
-        return this.#onSongFailed(event);
+        this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
+        return this.#enqueueEvent(() => this.#onSongFailed());
       case 'mute':
         return this.#onNoSoundCard();
       case 'gone':
         return this.#onOutputGone(event.why);
     }
-  }
-
-  #onSongFailed({ why, code }: Problem): void {
-    this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${why}`, code);
-    this.#enqueueEvent(async () => (this.#playing &&= { ...this.#playing, hasFailed: true }));
   }
 
   #onNoSoundCard(): void {
@@ -392,130 +337,144 @@ export class Speaker<Track> {
     setTimeout(() => this.#refresh(), RETRY_OUTPUT_MS);
   }
 
-  /** An output takes a moment to start. A device that takes over later needs the actual position. */
-  async #reportStart(): Promise<void> {
-    const queue = this.#playing?.queue;
-    const place = await this.#output?.place();
-    if (!queue || !place || queue.devices.length > 1) return;
-    // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
-    if (this.#timing.isFromBeforeSeek(place, queue, this.#output?.toleranceSeconds ?? 0)) return;
-
-    const late = this.#timing.secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
-    if (Math.abs(late) > DRIFT_SECONDS_MAX)
-      await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
-  }
-
-  /** Makes the queue follow the device's position, unless a group is playing it. The queue ignores a correction if
-   *  someone has paused, sought or skipped in the meantime. */
-  async #reportDrift(): Promise<void> {
-    const queue = this.#playing?.queue;
-    const place = await this.#output?.place();
-    if (place && queue?.devices.length === 1)
-      await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
-  }
-
   /** Passes on a press of the device's own play or pause button. */
   async #followButton(playing: boolean): Promise<void> {
     this.#isPaused = !playing;
     // Work that was already under way may have undone the button.
     if (playing) this.#output?.resume();
     else this.#output?.pause();
-    const place = await this.#output?.place();
-    await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing });
+    await this.#updateQueue({ ...(await this.#anchor()), playing });
   }
 
-  /** Handles the end of a track, which may be a failure rather than the end of its song. */
-  async #recoverOrMoveOn(moveOn: () => Promise<void>): Promise<void> {
-    const staysAtSong = await this.#recoverSong();
-    if (!staysAtSong) await moveOn();
-  }
-
-  /** Handles a song that stopped early. A stream never changes its encoding, so it breaks off when the only computer
-   *  with that encoding goes offline. A new stream gets another one. @returns whether the queue stays at this song */
-  async #recoverSong(): Promise<boolean> {
+  /** Gives up without waiting for the end of the track, which only comes once the next one has started or failed. */
+  async #onSongFailed(): Promise<void> {
     const playing = this.#playing;
-    if (!playing) return false;
-    const { queue, song, restarts } = playing;
-    const isCutOff = (this.#timing.targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
-    if (!isCutOff) return playing.hasFailed === true && this.#pauseUnlessSkippable(playing);
-    const hasTriedAllVersions = restarts >= (song.versions?.length ?? 0);
-    if (hasTriedAllVersions) return this.#pauseUnlessSkippable(playing);
+    if (!playing) return;
 
-    await this.#load(playing, queue, { paused: this.#isPaused });
-    this.#playing &&= { ...this.#playing, restarts: restarts + 1, hasFailed: false };
-    await this.#prepareNext();
-    return true;
+    playing.hasFailed = true;
+    const { reaction } = this.#afterFailure(playing);
+    if (reaction === 'pause' || reaction === 'stop') await this.#onTrackOver('ended');
   }
 
-  /** Pauses a book that can't be played, or long music with nothing after it, at its last stored position, because
-   *  skipping it would lose the listener's place. @returns whether it paused; in a group, everything gets skipped */
-  async #pauseUnlessSkippable({ queue, entry, song, next }: Playing): Promise<boolean> {
-    if (queue.devices.length > 1 || !pausesOnFailure(song, { hasNext: next !== undefined })) return false;
+  async #onTrackOver(kind: 'ended' | 'next'): Promise<void> {
+    const playing = this.#playing;
+    if (!playing) return;
+
+    const { queue, song } = playing;
+    const isFailure = playing.hasFailed || song.isStation || this.#isCutOff(playing);
+    const { reaction, streak } = isFailure ? this.#afterFailure(playing) : {};
+    this.#failures = streak;
+    if (reaction === 'retry') return song.isStation ? this.#retryStation() : this.#restart(playing);
+    if (reaction === undefined || reaction === 'skip')
+      return kind === 'next' ? this.#advance(playing, { isSkip: isFailure }) : this.#endSong(playing);
 
     // The output may have gone on to the next track, whose events no longer count.
     this.#loads += 1;
     this.#pause();
-
-    const seconds = queue.entry === entry ? lastStoredSeconds(queue) : 0;
-    await this.#updateQueue({ playing: false, positionMs: Math.max(0, Math.round(seconds * 1_000)) });
     this.#playing = undefined;
-    return true;
+    if (reaction === 'stop') return void (this.#failedState = stateOf(queue));
+
+    const positionMs = isAheadOfQueue(playing) ? 0 : follower.lastStoredMs(queue);
+    await this.#options.queues.update(queue, { playing: false, positionMs, ...NOT_HEARD_NOW });
   }
 
-  /** A station's stream only ends by failing, so it is loaded again until the outage has lasted too long. */
-  #retryStation(entry: EntryId): void {
-    const loads = this.#loads;
-    if (this.#outage?.entry !== entry) this.#outage = { entry, since: systemClock.now() };
-    const shouldGiveUp = systemClock.now() - this.#outage.since > STATION_OUTAGE_MS_MAX;
+  #isCutOff(playing: Playing): boolean {
+    return (this.#timing.targetOf(playing) ?? Infinity) < playing.song.durationMs / 1_000 - CUT_OFF_SECONDS;
+  }
 
+  #afterFailure(playing: Playing): ReturnType<typeof afterFailure> {
+    const { queue, entry, song, next, restarts } = playing;
+    // A stream never changes its encoding, so it breaks off when the only computer with that one goes offline.
+    const hasOtherVersion = this.#isCutOff(playing) && restarts < (song.versions?.length ?? 0);
+    const turn = follower.turnOf(queue.devices, this.#options.device);
+    const facts = { hasNext: next !== undefined, isOffline: song.machines === 0, hasOtherVersion, turn };
+    return afterFailure({ song, entry, atMs: systemClock.now(), ...facts }, this.#failures);
+  }
+
+  async #forgetFailuresIfHeard(): Promise<void> {
+    const seconds = (await this.#output?.place())?.seconds ?? 0;
+    if (seconds > CUT_OFF_SECONDS && !this.#playing?.hasFailed) this.#failures = undefined;
+  }
+
+  async #restart(playing: Playing): Promise<void> {
+    await this.#load(playing, playing.queue, { paused: this.#isPaused });
+    playing.restarts += 1;
+    playing.hasFailed = false;
+    await this.#prepareNext();
+  }
+
+  #retryStation(): void {
+    const loads = this.#loads;
     const retry = async (): Promise<void> => {
       if (loads !== this.#loads || !this.#serving) return;
-      if (shouldGiveUp) return this.#pauseIfAlone();
       this.#playing = undefined;
       await this.#followQueue();
     };
     setTimeout(() => this.#enqueue(retry), RETRY_STATION_MS).unref();
   }
 
-  /** Follows the output into the preloaded song, and tells the queue. */
-  async #advance(): Promise<void> {
-    const playing = this.#playing;
-    if (playing?.next === undefined) return;
-    const { queue, next, listening } = playing;
+  // --- updating the queue
 
+  /** Follows the output into the preloaded song. In a group, the devices report that in turn until one has. */
+  async #advance({ queue, next, listening }: Playing, { isSkip }: { readonly isSkip: boolean }): Promise<void> {
+    if (next === undefined) return;
     listening.ended();
     this.#beginSong(queue, next.id, next);
 
-    // In a group, one device reports the new song at once. The others wait, and only report it if nobody has.
+    const report = async (): Promise<void> => {
+      if (this.#playing?.entry !== next.id) return;
+      // After a skip, the queue would take the position for the person's choice.
+      const where = isSkip ? { cause: 'next' as const } : ((await this.#anchor()) ?? { positionMs: 0 });
+      await this.#updateQueue({ entry: next.id, song: next.song.id as SongId, ...where });
+    };
+    const reportIfMissed = async (): Promise<void> =>
+      this.#playing && isAheadOfQueue(this.#playing) ? report() : undefined;
+
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
-    if (delayMs === 0) await this.#reportSong();
-    else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);
+    if (delayMs === 0) await report();
+    else if (delayMs !== undefined) setTimeout(() => this.#enqueue(reportIfMissed), delayMs);
     await this.#prepareNext();
   }
 
-  async #reportSongIfMissed(): Promise<void> {
-    if (this.#playing && isAheadOfQueue(this.#playing)) await this.#reportSong();
-  }
-
-  async #reportSong(): Promise<void> {
-    const place = await this.#output?.place();
-    const { entry, song } = this.#playing ?? {};
-    await this.#updateQueue({
-      entry,
-      song: song?.id as SongId | undefined,
-      ...(place ? this.#timing.anchorOf(place) : { positionMs: 0 }),
-    });
-  }
-
-  async #endSong(): Promise<void> {
-    this.#playing?.listening.ended();
-    const { queue, entry } = this.#playing ?? {};
-    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#updateQueue({ ended: entry });
+  async #endSong({ queue, entry, listening }: Playing): Promise<void> {
+    listening.ended();
+    if (follower.isPrimary(queue.devices, this.#options.device)) await this.#updateQueue({ ended: entry });
     this.#playing = undefined;
   }
 
-  async #updateQueue(place: QueueUpdate): Promise<void> {
+  /** Stores the position if it is due for renewal, or has drifted, as it does while an output starts. */
+  async #reportPosition(event?: 'moved' | 'playing'): Promise<void> {
+    const { queues, device, now } = this.#options;
+    const playing = this.#playing;
+    const output = this.#output;
+    if (!playing || !output || this.#isPaused || playing.song.isStation || isAheadOfQueue(playing)) return;
+
+    // mpv reports its former position until it has carried out a load or a seek. Passing that on would undo the seek.
+    const { queue } = playing;
+    const isFirstRenewal = !event && queue.renewedAtMs === null;
+    const place = isFirstRenewal ? undefined : await output.place();
+    if (!place && !isFirstRenewal) return;
+    if (place && event === 'playing' && this.#timing.isFromBeforeSeek(place, queue, output.toleranceSeconds)) return;
+
+    const heard = place && this.#timing.anchorOf(place);
+    const update = follower.correctionFor(queue, { device, now: now(), heard, driftSecondsMax: DRIFT_SECONDS_MAX });
+    // If this computer has slept, the queue has run on unheard (absence.ts), and that position must not be stored.
+    if (update && (!update.renewedBy || (await queues.playingOn(device)))) await this.#updateQueue(update);
+  }
+
+  /** Pauses the queue if no other device is playing it. */
+  async #pauseIfAlone(): Promise<void> {
+    if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
+    await this.#updateQueue({ ...(await this.#anchor()), playing: false }).catch(() => undefined);
+  }
+
+  async #anchor(): Promise<follower.Anchor | undefined> {
+    const place = await this.#output?.place();
+    return place && this.#timing.anchorOf(place);
+  }
+
+  async #updateQueue(update: ResolvedUpdate): Promise<void> {
     const queue = this.#playing?.queue;
-    if (queue) await this.#options.queues.update(queue, place);
+    if (queue) await this.#options.queues.update(queue, update);
   }
 }

@@ -1,7 +1,9 @@
 // Routes for what happens in the house: who listens where, and what changes if a machine goes off.
 import type { HouseJson, houseRoutes, OutageJson } from '../../../lib/api/house.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { awakeClock } from '../../../lib/awake.ts';
 import type { PeerId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
 import { affectedListeners, strandedAlarms, strandedSpeakers } from '../../playback/outage.ts';
@@ -9,6 +11,8 @@ import { isLocalRequest } from '../auth/origins.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { failoverAddresses } from './machines.ts';
+
+const steadyClock = awakeClock(systemClock);
 
 async function songsPlayed(
   core: Core,
@@ -90,7 +94,7 @@ export const houseHandlers: Handlers<typeof houseRoutes> = {
 
   'GET /api/house/:id/off': (call) => houseWithout(call, call.params.id),
 
-  'GET /api/time': ({ core }) => ({ houseMs: core.house.time.now() }),
+  'GET /api/time': ({ core }) => ({ houseMs: core.house.time.now(), steadyMs: steadyClock.now() }),
 
   'POST /api/playing': ({ body, who, core, request }) => {
     core.house.players.set({

@@ -112,9 +112,19 @@ appTest('a book in one file', async (t, watch) => {
     await book.elementPlaysAt(page, 1.5);
   });
 
+  const moveWallClock = () => page.evaluate('{ const now = Date.now; Date.now = () => now() + 3_600_000; }');
+
+  await t.test('the book plays on after the clock is corrected', async () => {
+    await moveWallClock();
+    await heardTo(page, (await secondOf(page)) + 3);
+  });
+
   await t.test('after the device has slept, the book is paused where it was heard', async (t) => {
     const heard = await secondOf(page);
-    await page.evaluate('{ const now = Date.now; Date.now = () => now() + 3_600_000; }');
+    const time = await api.get('time');
+    const json = { ...time, steadyMs: time.steadyMs + 3_600_000 };
+    await page.route('**/api/time', (route) => route.fulfill({ json }), { times: 1 });
+    await moveWallClock();
     await queueBecomes('the queue is paused', ({ playing }) => !playing);
     await book.elementPlaysAt(page);
     t.ok((await secondOf(page)) >= heard);

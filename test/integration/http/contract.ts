@@ -66,7 +66,7 @@ t.test('the kinds that the API lists are the kinds that exist', async (t) => {
 });
 
 t.test('a response that breaks its schema is noticed', async (t) => {
-  t.match(responseProblem('GET /api/time', 200, '{"houseMs":"noon"}'), /houseMs must be number/);
+  t.match(responseProblem('GET /api/time', 200, '{"houseMs":"noon","steadyMs":1}'), /houseMs must be number/);
   t.match(responseProblem('GET /api/time', 404, '{"error":"gone"}'), /error must be object/);
 });
 

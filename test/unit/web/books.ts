@@ -9,9 +9,10 @@ import type { Viewer } from '../../../peer/user-data/viewer.ts';
 import { anna, annasQueue, song } from '../../fixtures/parts/annas-queue.ts';
 import { KITCHEN } from '../../fixtures/parts/house-in-memory.ts';
 import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
+import { replace } from '../../fixtures/replace.ts';
 
 const openPage = await webPage(
-  ...['away', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),
+  ...['away', 'media-keys', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),
   ...['live', 'session', 'this-device', 'visibility'].map((name) => `api/${name}.ts`),
   'components/toast.tsx',
   'state/downloads/places.ts',
@@ -37,9 +38,10 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
   });
   /** The time that the device has spent asleep, during which the page's steady clock stood still. */
   let sleptMs = 0;
+  let steppedMs = 0;
   const network = { dropsRenewals: false };
   function queues() {
-    clock.now = Date.now();
+    clock.now = Date.now() - steppedMs;
     return remote.queues();
   }
   const change = (update: QueueUpdate): Promise<unknown> => remote.change({ who: anna, device: web.device }, update);
@@ -50,7 +52,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
 
     const all = await queues();
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
-    if (path === '/api/time') return Response.json({ houseMs: clock.now });
+    if (path === '/api/time') return Response.json({ houseMs: clock.now, steadyMs: clock.now });
     if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
     if (path === '/api/bookmarks' && method === 'POST') {
       await remote.savePlaces(anna, body);
@@ -69,7 +71,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
     return Response.json(await queuePageJson(library, all[0], { viewer: {} as Viewer }));
   });
   const steadyNow = performance.now;
-  performance.now = () => steadyNow() - sleptMs;
+  performance.now = () => steadyNow() - sleptMs - steppedMs;
 
   web.engine.isSilent = true;
   web.setProfile('Anna');
@@ -91,6 +93,11 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
       await pass();
     },
     listenElsewhere: (positionMs: number) => remote.savePlaces(anna, { places: [{ song: song('one'), positionMs }] }),
+    async correctClock(ms: number) {
+      steppedMs += ms;
+      mock.timers.setTime(Date.now() + ms);
+      await pass(2_000);
+    },
     async sleep(ms: number) {
       sleptMs += ms;
       mock.timers.setTime(Date.now() + ms);
@@ -236,6 +243,29 @@ t.test("a page whose renewals don't arrive plays on, but a pause from elsewhere 
 
   await changeElsewhere({ playing: false });
   t.notOk(web.isPlaying.value);
+});
+
+t.test('a book plays on after the clock is corrected, and a later sleep still pauses it', async (t) => {
+  const { web, stored, correctClock, sleep } = await playing(t, BOOK, { seconds: 100 });
+  await correctClock(HOUR_MS);
+  t.same([web.isPlaying.value, (await stored()).playing, Math.round(web.secondsNow())], [true, true, 103]);
+
+  await sleep(HOUR_MS);
+  t.notOk(web.isPlaying.value);
+});
+
+t.test('the lock screen gets the true position while the page is hidden', async (t) => {
+  const { web } = await playing(t, BOOK, { seconds: 100 });
+  let shownSeconds = 0;
+  const setPositionState = (state?: { position: number }): void => void (shownSeconds = state?.position ?? 0);
+  Object.assign(Reflect.get(globalThis, 'navigator'), { mediaSession: { setActionHandler() {}, setPositionState } });
+  replace(t, globalThis as Record<string, unknown>, 'MediaMetadata', Object);
+  web.followMediaKeys();
+
+  web.isVisible.value = false;
+  await pass(15_000);
+  web.toggle();
+  t.equal(Math.round(shownSeconds), 116);
 });
 
 for (const sleptMs of [30_000, HOUR_MS / 2]) {

@@ -3,9 +3,9 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
+import { afterFailure, type Streak } from '../../../lib/playback/failures.ts';
+import { actionFor, isPrimary, reportDelayMs, turnOf } from '../../../lib/playback/follower.ts';
 import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
-import { pausesOnFailure } from '../../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { handover } from '../../api/machines.ts';
 import { needsLogin } from '../../api/session.ts';
@@ -84,13 +84,13 @@ export const queueSync = new QueueSync({
 const POLL_MS = 250;
 /** Polling continues for this long after a pause, because the song keeps loading, which the seek bar shows. */
 const POLL_WHILE_PAUSED_MS = 10_000;
-/** Songs in a row that cannot be played, after which the music stops. A queue on repeat would otherwise try forever. */
-const FAILURES_IN_ROW_MAX = 5;
-let failuresInRow = 0;
+let failures: Streak | undefined;
 /** The gain that the current song began with. It keeps it, whatever is measured or queued meanwhile. */
 let currentGainDb = 0;
 /** The last known position, also in a hidden page. The engine forgets its own when a song fails. */
 let lastSeconds = 0;
+/** Whether playback has got to `lastSeconds`, as opposed to starting there. */
+let hasSounded = false;
 let lastHeardAt = 0;
 
 const playable = (song: SongJson, gainDb: number): Playable => ({
@@ -122,6 +122,7 @@ export const showPosition = (seconds: number): void =>
   batch(() => {
     // A song that follows another one is a little before its start.
     position.value = lastSeconds = Math.max(0, seconds);
+    hasSounded = false;
     jumps.value += 1;
   });
 
@@ -133,7 +134,7 @@ interface BeginOptions extends Pick<PlayOptions, 'isRunning' | 'paused'> {
 /** Plays the current song of the queue. */
 export function begin(atSeconds = 0, { keepsGain, ...how }: BeginOptions = {}): void {
   const song = current.value;
-  failuresInRow = 0;
+  failures = undefined;
   if (song === undefined) return engine.stop();
   if (!keepsGain) currentGainDb = gainAt(queue.value, queue.value.index);
   engine.play(playable(song, currentGainDb), { ...how, atSeconds, next: upcomingPlayable() });
@@ -253,7 +254,7 @@ function onStateChange(event: EventOf<'state'>): void {
   const wasPlaying = isPlaying.value;
   state.value = event.state;
   if (event.state === 'playing') {
-    failuresInRow = 0;
+    failures = undefined;
     playTracker.goOn(engine.position);
   }
   if (wasPlaying && event.state === 'paused' && !isQuiet) noteHeard();
@@ -262,7 +263,7 @@ function onStateChange(event: EventOf<'state'>): void {
 }
 
 /** The position at which the engine has left the current song. */
-const secondsAtEnd = (): number => (failuresInRow > 0 ? lastSeconds : (current.peek()?.durationMs ?? 0) / 1000);
+const secondsAtEnd = (): number => (failures ? lastSeconds : (current.peek()?.durationMs ?? 0) / 1000);
 
 /** Moves the queue on when the engine has started the next song by itself. */
 function onNextSong(event: EventOf<'song'>): void {
@@ -294,18 +295,25 @@ function onQueueEnd(): void {
 
 /** Reports a song that can't be played. The engine skips to the next one unless it is stopped here. */
 function onSongFailure(event: EventOf<'trouble'>): void {
-  failuresInRow += 1;
   // The rest of this song must not count as listened to.
   playTracker.goOn(Infinity);
-  // Other devices may be able to play it. This one waits for the song that they play next.
-  const isSecondaryDevice = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
-  const keepsPlace = current.value && pausesOnFailure(current.value, { hasNext: upcoming.value !== undefined });
-  if (isSecondaryDevice || keepsPlace || event.code === 'FORBIDDEN' || failuresInRow === FAILURES_IN_ROW_MAX) {
-    engine.stop();
-    if (keepsPlace) showPosition(lastSeconds);
-    if (!playsInGroup.peek()) reportPositionInTurn();
-  }
   showToast(errorText(event));
+  const entry = queues.currentOf(queue.peek());
+  if (!entry) return engine.stop();
+
+  const { id, song } = entry;
+  // The engine has already tried other encodings, and waited for a station.
+  const isFinal = event.code === 'FORBIDDEN' || song.isStation;
+  const turn = playsHere.peek() ? turnOf(activeDevices.peek(), device) : undefined;
+  const failure = { song, entry: id, atMs: performance.now(), hasNext: !!upcoming.peek(), isFinal, turn };
+  const { reaction, streak } = afterFailure(failure, failures);
+  failures = streak;
+  if (reaction === 'skip') return;
+
+  const isLate = !hasSounded;
+  engine.stop();
+  showPosition(lastSeconds);
+  if (reaction === 'pause') reportPositionInTurn({ isLate });
 }
 
 engine.on((event) => {
@@ -344,12 +352,16 @@ effect(() => {
   void [isPlaying.value, playsHere.value, jumps.value];
   standstill.restart(secondsNow());
 });
+effect(() => {
+  if (isPlaying.value && playsHere.value && current.value && isResumable(current.value)) standstill.compareClocks();
+});
 
 /** Keeps a long recording from playing on by itself when the device wakes up. This isn't about the sleep timer. */
 function pauseAfterSleep(): void {
   const song = current.peek();
   if (!song || !isPlaying.peek() || !playsHere.peek()) return;
-  if (!standstill.hasSlept(engine.position, speed.peek()) || !isResumable(song)) return;
+  const hasSlept = standstill.hasSlept(engine.position, speed.peek());
+  if (!hasSlept || !isResumable(song)) return;
 
   // The pause isn't reported yet, because someone may have listened further on another device.
   quietly(() => engine.pause());
@@ -358,6 +370,8 @@ function pauseAfterSleep(): void {
   syncBookmarks().catch(console.warn);
   saveInBrowser();
   queueSync.checkAfterSleep();
+  if (hasSlept !== 'maybe') return;
+  void standstill.hasStayedAwake().then((isAwake) => isAwake && playsHere.peek() && engine.resume());
 }
 
 function showProgress(): void {
@@ -373,6 +387,7 @@ function showProgress(): void {
 function pollEngine(): void {
   pauseAfterSleep();
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
+    hasSounded ||= engine.position > lastSeconds;
     lastSeconds = engine.position;
     lastHeardAt = Date.now();
     playTracker.look(engine.position);

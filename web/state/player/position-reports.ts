@@ -1,14 +1,7 @@
 // Builds the updates that tell the peers this page's position. queue-sync.ts sends them.
 // The position in a long recording must be renewed regularly, or the peers treat its queue as paused.
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import {
-  anchorAt,
-  correctionOf,
-  isRenewalDue,
-  RENEWAL_MS,
-  secondsAt,
-  type Timeline,
-} from '../../../lib/playback/follower.ts';
+import { anchorAt, correctionFor, RENEWAL_MS, type Timeline } from '../../../lib/playback/follower.ts';
 import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { device, isPlayerTab } from '../../api/this-device.ts';
@@ -16,7 +9,7 @@ import { isTimed, networkNow } from '../../api/time.ts';
 import { isAudiobook, isResumable } from './bookmarks.ts';
 import type { Entry } from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { activeDevices, playsHere, playsInGroup } from './shared-queue.ts';
+import { activeDevices, playsHere } from './shared-queue.ts';
 import { bookSpeed, queueSpeed } from './speed.ts';
 
 /** The time that a group of devices gets to prepare for a new position. */
@@ -41,7 +34,7 @@ export interface ReportOptions {
   readonly isChosen?: boolean;
   /** True if the listener has picked the entry, and left the position to their place in it. */
   readonly isPicked?: boolean;
-  /** True if the page has only now noticed that it stopped playing a while ago. */
+  /** True if the page has only now noticed that it stopped playing a while ago, or couldn't start. */
   readonly isLate?: boolean;
   /** True if someone only paused or resumed. A remote control then leaves the position to the devices. */
   readonly isToggle?: boolean;
@@ -118,23 +111,19 @@ export function reportOf(
   return { timeline, update };
 }
 
-/** Compares a playing queue with the position that is heard. In a group, drift is corrected in the player.
- *  @returns undefined unless the position has drifted or is due for renewal */
-export function correctionFor(
+/** @returns undefined unless the position that is heard has drifted or is due for renewal */
+export function correctionReport(
   timeline: QueueTimeline,
   seconds: number,
 ): (Report & { readonly renews: boolean }) | undefined {
   const now = networkNow();
-  const expected = secondsAt(timeline, now);
-  const driftMax = (timeline.speed ?? NORMAL_SPEED) === NORMAL_SPEED ? DRIFT_SECONDS_MAX : STRETCHED_DRIFT_SECONDS_MAX;
-  const hasDrifted = !playsInGroup.peek() && Math.abs(expected - seconds) >= driftMax;
-  const renews = isRenewalDue({ ...timeline, devices: activeDevices.peek() }, device, now);
-  if (!hasDrifted && !renews) return undefined;
+  const isStretched = (timeline.speed ?? NORMAL_SPEED) !== NORMAL_SPEED;
+  const driftSecondsMax = isStretched ? STRETCHED_DRIFT_SECONDS_MAX : DRIFT_SECONDS_MAX;
+  const queue = { ...timeline, devices: [...activeDevices.peek()] };
+  const update = correctionFor(queue, { device, now, heard: anchorAt(seconds, now), driftSecondsMax });
+  if (!update) return undefined;
 
-  const actual = anchorAt(hasDrifted ? seconds : expected, now);
-  return {
-    timeline: { ...timeline, ...actual, ...(renews && { renewedAtMs: now }) },
-    update: { ...correctionOf(timeline, actual), ...(renews && { renewedBy: device }) },
-    renews,
-  };
+  const { positionMs, placeAtMs } = update;
+  const renews = update.renewedBy !== undefined;
+  return { timeline: { ...timeline, positionMs, placeAtMs, ...(renews && { renewedAtMs: now }) }, update, renews };
 }

@@ -15,7 +15,7 @@ import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.
 import { confirmPlaces } from './bookmarks.ts';
 import { Handoff } from './handoff.ts';
 import {
-  correctionFor,
+  correctionReport,
   type PlayerPosition,
   type QueueTimeline,
   reportOf,
@@ -162,7 +162,7 @@ export class QueueSync {
   correct(seconds: number): void {
     const isSettled = this.#updates.isEmpty && !this.#handoff.isPending && !this.#local;
     if (!this.#timeline?.playing || !isTimed() || !isSettled) return;
-    const correction = correctionFor(this.#timeline, seconds);
+    const correction = correctionReport(this.#timeline, seconds);
     if (!correction) return;
 
     const { timeline, update } = correction;

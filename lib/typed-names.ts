@@ -33,6 +33,18 @@ export function typedName(text: string, { what, charactersMax }: NameOptions): s
 /** The form that is compared. Takes a name as `typedName` or `folded` returns it. */
 export const comparable = (name: string): string => name.toLowerCase().normalize('NFC');
 
+/** What status puts at the end of a name that its table has no room for. */
+const CUT = '…';
+const ID_CHARACTERS_LEAST = 4;
+
+/** Whether somebody means a computer or a disk: by its name, or by the start of its id. */
+export function isMeant({ id, name }: { readonly id: string; readonly name: string }, asked: string): boolean {
+  if (asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase())) return true;
+  const typed = comparable(asked);
+  const isCut = typed.endsWith(CUT) && typed !== CUT;
+  return isCut ? comparable(name).startsWith(typed.slice(0, -CUT.length)) : comparable(name) === typed;
+}
+
 /** Characters that look like a space without being white space: Hangul fillers and the empty Braille pattern. */
 const BLANK = /[\u115f\u1160\u2800\u3164\uffa0]/gu;
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/gu;

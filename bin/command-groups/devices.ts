@@ -1,5 +1,6 @@
 // Commands for the devices of the house: which ones are on, and remote control.
 import type { Command } from 'commander';
+import { SPEED_MAX, SPEED_MIN } from '../../lib/playback/speed.ts';
 import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples } from './shared.ts';
 
@@ -80,8 +81,8 @@ function declareRemoteControl(program: Command): void {
   const buttons = [
     ['pause', 'Pause playback', 'pause'],
     ['play', 'Resume playback', 'resume'],
-    ['next', 'Skip to the next song', 'next'],
-    ['previous', 'Go back to the previous song', 'previous'],
+    ['next', 'Skip to the next song or chapter', 'next'],
+    ['previous', 'Restart the song or chapter, or go back to the previous one', 'previous'],
   ] as const;
   for (const [name, description, shortcut] of buttons) {
     control
@@ -101,7 +102,7 @@ function declareRemoteControl(program: Command): void {
   const seek = control
     .command('seek')
     .description('Jump to a position in the current song')
-    .argument('<time>', 'Position in seconds (90) or minutes and seconds (1:30)')
+    .argument('<time>', 'Position in seconds (90), minutes and seconds (1:30), or with hours (2:01:30)')
     .option('--on <device...>', ON)
     .addHelpText('after', examples('control seek 1:30 --on kitchen'));
   actionWithDevice(seek, async (words, options) => (await controlFile()).seek(words.join(' '), all(options)));
@@ -114,11 +115,19 @@ function declareRemoteControl(program: Command): void {
     .addHelpText('after', examples('control volume 40 --on kitchen'));
   actionWithDevice(volume, async (words, options) => (await controlFile()).volume(words.join(' '), all(options)));
 
+  const speed = control
+    .command('speed')
+    .description('Set the speed of an audiobook or podcast')
+    .argument('<speed>', `Speed from ${SPEED_MIN} to ${SPEED_MAX}`)
+    .option('--on <device...>', ON)
+    .addHelpText('after', examples('control speed 1.25 --on kitchen'));
+  actionWithDevice(speed, async (words, options) => (await controlFile()).speed(words.join(' '), all(options)));
+
   const sleep = control
     .command('sleep')
     .description('Set or turn off the sleep timer')
-    .argument('<when>', "Minutes until playback stops, 'song' for the end of the current song, or 'off'")
+    .argument('<when>', "Minutes until playback stops, 'song' or 'chapter' for the end of the current one, or 'off'")
     .option('--on <device...>', ON)
-    .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'));
+    .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep chapter', 'control sleep off'));
   actionWithDevice(sleep, async (words, options) => (await controlFile()).sleep(words.join(' '), all(options)));
 }

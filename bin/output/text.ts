@@ -1,5 +1,6 @@
 // Texts in a terminal: measured, cut to fit, and cleaned of escape sequences. Titles and names come from files of other
 // machines, so an escape sequence in them may be an attack.
+import { printable } from '../../lib/text/printable.ts';
 import { quotePowerShell } from '../../lib/system/powershell.ts';
 import { roughDuration } from '../../lib/text/rough-duration.ts';
 
@@ -9,15 +10,13 @@ function segmentsOf(text: string): Iterable<Intl.SegmentData> {
   segmenter ??= new Intl.Segmenter(undefined, { granularity: 'grapheme' });
   return segmenter.segment(text);
 }
-/** Controls, line and paragraph separators, and marks that turn the writing direction of the text behind them. */
-const UNPRINTABLE = /[\p{Cc}\p{Cs}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu;
 /** Characters that take two columns: emoji, and those that Unicode's EastAsianWidth calls wide or fullwidth. Scripts in
  *  which no music is titled are left out. */
 const WIDE =
   /^[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{1f200}-\u{1f2ff}\u{20000}-\u{3fffd}]|^\p{Emoji_Presentation}|\ufe0f/u;
 const ZERO = /^[\p{Mn}\p{Me}\p{Cf}]+$/u;
 
-export const printable = (text: string): string => text.replace(UNPRINTABLE, ' ');
+export { printable };
 
 const widthOfSegment = (segment: string): number => (ZERO.test(segment) ? 0 : WIDE.test(segment) ? 2 : 1);
 

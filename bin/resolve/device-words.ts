@@ -1,10 +1,11 @@
 // Separates a device's name from the words that follow it after `--on`.
+import { isOwnSpeaker } from '../../lib/device-names.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { printable, quoted } from '../output/text.ts';
-import { fetchOnlineDevices, findOnlineDevice, isOwnSpeaker } from './device.ts';
+import { fetchOnlineDevices, findOnlineDevice } from './device.ts';
 
 export interface DeviceWords {
   readonly device: readonly string[];

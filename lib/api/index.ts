@@ -16,6 +16,7 @@ import { logRoutes } from './log.ts';
 import { machineRoutes } from './machines.ts';
 import { networkRoutes } from './network.ts';
 import { partyRoutes } from './party.ts';
+import { controlRoutes } from './control.ts';
 import { playbackRoutes } from './playback.ts';
 import { placementRoutes, playlistRoutes } from './playlists.ts';
 import { playRoutes } from './plays.ts';
@@ -60,6 +61,7 @@ export const routes = {
   ...partyRoutes,
   ...placementRoutes,
   ...playbackRoutes,
+  ...controlRoutes,
   ...playlistFileRoutes,
   ...playlistRoutes,
   ...playRoutes,

@@ -94,7 +94,10 @@ const queueProperties = {
   repeat: oneOf(REPEATS),
   sleep: {
     ...nullable(
-      object({ atMs: { ...nullable(count), description: 'Time on the shared clock; null: after this song' } }),
+      object(
+        { atMs: { ...nullable(count), description: 'Time on the shared clock; null: after this song or chapter' } },
+        { afterChapter: { ...flag, description: "True if it stops at the end of a book's chapter" } },
+      ),
     ),
     description: 'When the sleep timer stops playback; null if it is off',
   },
@@ -169,6 +172,18 @@ const QueuePageSchema = object(
   },
 );
 export type QueuePageJson = Infer<typeof QueuePageSchema>;
+
+export const sleepTimer = {
+  ...input(
+    {},
+    {
+      afterMs: integer({ minimum: 0, maximum: SLEEP_MINUTES_MAX * 60_000 }),
+      afterSong: { ...flag, description: 'True to stop at the end of the current song' },
+      afterChapter: { ...flag, description: "True to stop at the end of a book's chapter, or else of its file" },
+    },
+  ),
+  description: 'Sets the sleep timer. An empty object turns it off.',
+};
 
 /** A change to a queue. One request may combine several fields, such as `songs`, `devices` and `playing`. */
 const QueueUpdateSchema = input(
@@ -251,16 +266,7 @@ const QueueUpdateSchema = input(
     playing: flag,
     devices: { ...devices, description: 'Devices to play on from now on. They are removed from other queues.' },
     repeat: choice(REPEATS),
-    sleep: {
-      ...input(
-        {},
-        {
-          afterMs: integer({ minimum: 0, maximum: SLEEP_MINUTES_MAX * 60_000 }),
-          afterSong: { ...flag, description: 'True to stop at the end of the current song' },
-        },
-      ),
-      description: 'Sets the sleep timer. An empty object turns it off.',
-    },
+    sleep: sleepTimer,
   },
 );
 export type QueueUpdate = Parsed<typeof QueueUpdateSchema>;

@@ -73,13 +73,17 @@ interface Traits {
   readonly album: string | undefined;
 }
 
-export function recordingWith({ id, durationMs, isSpoken, genres, album }: Traits): Recording {
-  if (!isSpoken) return { id, durationMs, kind: durationMs >= LONG_MS ? 'long' : 'song', book: undefined };
+export function recordingWith({ id, durationMs, genres, album, ...traits }: Traits): Recording {
+  if (!traits.isSpoken) return { id, durationMs, kind: durationMs >= LONG_MS ? 'long' : 'song', book: undefined };
   return { id, durationMs, kind: genres.some(isPodcastGenre) ? 'episode' : 'part', book: album };
 }
 
 export const hasPlace = (recording: Recording | undefined): boolean =>
   recording !== undefined && recording.kind !== 'song';
+
+/** Whether it is a book or a podcast, which have chapters and a speed. */
+export const isSpoken = (recording: Recording | undefined): boolean =>
+  recording?.kind === 'part' || recording?.kind === 'episode';
 
 /** Whether two files are heard as one text. */
 export const areOneBook = (a: Recording | undefined, b: Recording | undefined): boolean =>

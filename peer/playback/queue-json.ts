@@ -5,7 +5,7 @@ import { contentId } from '../../lib/ids.ts';
 import { playableIn } from '../../lib/playback/next.ts';
 import type { SongLookup } from '../library/song-lookup.ts';
 import { visibleReason } from '../recommendations/words.ts';
-import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
+import { NO_SOURCE, type QueueEntry, type Sleep, type Source } from '../user-data/queues/queue.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import { speedOf } from './position.ts';
 import type { HouseQueue } from './remote.ts';
@@ -18,6 +18,11 @@ interface Songs {
 /** The default page moves in steps of this many entries, so that most skips don't change it. */
 const STEP = 50;
 const LIMIT_DEFAULT = 250;
+
+function sleepJson(sleep: Sleep): QueueJson['sleep'] {
+  if (sleep.kind === 'at') return { atMs: sleep.at };
+  return { atMs: null, ...(sleep.inChapterMs !== undefined && { afterChapter: true }) };
+}
 
 export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]): Promise<QueueJson[]> {
   const json = queues.map(async ({ person, device, devices, queue, place, now, isResumable }): Promise<QueueJson> => {
@@ -40,7 +45,7 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
       speed,
       ...(isResumable && { renewedAtMs: sounding?.isRenewed ? sounding.placeAt : null }),
       repeat: sounding?.repeat ?? 'off',
-      sleep: sleep ? { atMs: sleep.kind === 'at' ? sleep.at : null } : null,
+      sleep: sleep ? sleepJson(sleep) : null,
       savedAtMs: queue.at,
       song,
     };

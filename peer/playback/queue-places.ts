@@ -4,11 +4,19 @@ import type { Playhead } from '../../lib/playback/playhead.ts';
 import type { Progress } from '../../lib/playback/progress.ts';
 import type { Recording } from '../../lib/playback/resumable.ts';
 import { type StartContext, startOf } from '../../lib/playback/start.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { Change } from '../replication/transaction.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueEntry } from '../user-data/queues/queue.ts';
-import type { QueuePosition } from './position.ts';
+import type { LengthOf, QueuePosition } from './position.ts';
 import { changesOf, progressOf, recordingOf, type Stores } from '../library/progress.ts';
+
+/** What one request reads the queues with. */
+export interface QueueMoment {
+  readonly now: Millis;
+  readonly lengthOf: LengthOf;
+  readonly places: QueuePlaces;
+}
 
 /** Everyone's places for the duration of one request, with the changes that it makes. */
 export class QueuePlaces {

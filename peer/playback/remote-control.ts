@@ -1,7 +1,6 @@
 // Turns an update of a queue into changes of the shared data. Taking a device away from another queue pauses that
 // queue where it is. Where playback starts, and which places are saved, is decided in lib/playback/playhead.ts.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
-import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { inserted, newEntryId } from '../../lib/music/queue-edits.ts';
@@ -21,14 +20,15 @@ import {
   type Queue,
   type QueueChange,
   type QueueState,
-  type Sleep,
   type Sounding,
 } from '../user-data/queues/queue.ts';
 import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
 import { otherPeopleAfter, type OthersContext } from './other-people.ts';
 import { devicesOf, type QueuePosition, positionAt, queuesByDevice, speedOf } from './position.ts';
+import { type Press, type PressContext, updateFor } from './presses.ts';
 import type { QueuePlaces } from './queue-places.ts';
 import { nextIndexIn, type QueueRules } from './skip-rules.ts';
+import { sleepAfter } from './sleep-timer.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
@@ -49,7 +49,7 @@ const EMPTY: Queue = {
   isComplete: true,
 };
 
-export interface UpdateContext extends OthersContext {
+export interface UpdateContext extends OthersContext, PressContext {
   readonly lamport: Lamport;
   readonly nameOf: (profile: Profile) => string;
   /** Collects the places that the update saves. */
@@ -63,8 +63,9 @@ export interface Owner {
   readonly device: DeviceId;
 }
 
-/** An update that this computer has made from a request may say why it changes the entry. */
-export type ResolvedUpdate = QueueUpdate & { readonly cause?: Cause };
+/** An update that this computer has made from a request may say why it changes the entry. A `press` stands for a whole
+ *  update, which is worked out in the queue's turn. */
+export type ResolvedUpdate = QueueUpdate & { readonly cause?: Cause; readonly press?: Press };
 
 const currentOf = ({ entries, index }: Contents): number | undefined => entries[index]?.id;
 
@@ -81,21 +82,6 @@ function afterEnd(queue: Queue, { who }: Owner, rules: QueueRules): ResolvedUpda
     ...((sleeps || next === undefined) && { playing: false }),
     ...(sleeps && { sleep: {} }),
   };
-}
-
-/** The sleep timer after an update. @param entry the id of the entry that is current afterwards */
-function sleepAfter(update: QueueUpdate, before: Queue, entry: number | undefined, now: Millis): Sleep | undefined {
-  const endOfSong = entry === undefined ? undefined : ({ kind: 'song', entry } as const);
-  if (update.sleep) {
-    const { afterMs, afterSong } = update.sleep;
-    if (afterSong) return endOfSong;
-    return afterMs === undefined ? undefined : { kind: 'at', at: Math.round(now + afterMs) };
-  }
-  const { sleep } = before;
-  // A device that moves on by itself says nothing about `playing`. A listener who skips wants to hear the new song out.
-  if (sleep?.kind === 'song') return update.playing === undefined && update.remove === undefined ? sleep : endOfSong;
-  const hasExpiredUnheard = sleep !== undefined && sleep.at <= now && !before.playing;
-  return hasExpiredUnheard ? undefined : sleep;
 }
 
 /** A radio learns from a song of its choice that the listener leaves in its first half. */
@@ -191,14 +177,11 @@ function updated(
   const { positionMs, ...started } = atStart(contents, start, playing);
   const song = started.entries[started.index]?.song;
   const devices = update.devices ?? (own ? devicesOf(own) : [device]);
-  if (update.sleep?.afterSong && isStationId(song))
-    throw new PeerError('BAD_USAGE', 'a station never ends; set the sleep timer in minutes');
 
   const after = {
     ...(update.playing === undefined ? started : afterSkip(started, before, place, moment)),
     positionMs: isStationId(song) ? 0 : Math.max(0, Math.round(positionMs)),
     playing,
-    sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(started), now),
     app: before.app,
     sounding: {
       devices,
@@ -209,7 +192,7 @@ function updated(
       ...renewalAndSpeed(update, sounding, { song, devices }, moment),
     },
   };
-  return { after, reached };
+  return { after: { ...after, sleep: sleepAfter(update, before, after, moment) }, reached };
 }
 
 /** The changes that an update causes: to the owner's queue, and to other playing queues that lose devices through it.
@@ -231,7 +214,8 @@ export function changesFor(
   if (ifBeganAtMs !== undefined && !(playing && Math.abs(began - ifBeganAtMs) < SAME_MS)) return [];
   if (ended !== undefined && ended !== currentOf(before)) return [];
 
-  const update = ended === undefined ? asked : afterEnd(before, owner, moment.rules);
+  const pressed = asked.press ? updateFor(asked.press, before, moment) : asked;
+  const update = ended === undefined ? pressed : afterEnd(before, owner, moment.rules);
   // The other queues pause first, because one of them may have the place at which this one starts.
   const others = queuesLosingDevices(update, own, all).map(([one, taken]) => withoutDevices(one, taken, moment));
 

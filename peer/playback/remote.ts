@@ -2,10 +2,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
+import type { Chapter } from '../../lib/music/extended-tags.ts';
 import type { Millis } from '../../lib/time.ts';
-import { hasPlace, START_MS } from '../../lib/playback/resumable.ts';
+import { hasPlace, type Recording, START_MS } from '../../lib/playback/resumable.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { recordingOf, saveProgress } from '../library/progress.ts';
@@ -25,7 +26,7 @@ import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
 import { type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
-import { QueuePlaces } from './queue-places.ts';
+import { type QueueMoment, QueuePlaces } from './queue-places.ts';
 import { changesFor, type Owner, type ResolvedUpdate, withoutDevices } from './remote-control.ts';
 import { nextIndexIn, type QueueRules, skipRulesOf } from './skip-rules.ts';
 import { UnsavedPlayback } from './unsaved-playback.ts';
@@ -34,6 +35,7 @@ export interface RemoteOptions {
   /** Runs `work` on the user data, once that reflects everything written so far. */
   readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
   readonly library: () => Promise<Library>;
+  readonly chaptersOf: (song: SongId) => Promise<readonly Chapter[]>;
   /** The house's clock. */
   readonly now: () => Millis;
   readonly activities: () => Promise<ReadonlyMap<PeerId, Activity>>;
@@ -66,6 +68,8 @@ export interface HouseQueue extends QueueOwner {
   readonly next: number | undefined;
   /** What it skips. */
   readonly rules: QueueRules;
+  /** The current song; undefined for a station. */
+  readonly recording: Recording | undefined;
   /** Whether the current song is a long recording or a book. */
   readonly isResumable: boolean;
   /** Devices that follow this queue, and no other one. */
@@ -84,13 +88,6 @@ function indexToPreload(queue: Queue, rules: QueueRules): number | undefined {
   return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
 }
 
-/** What one request reads the queues with. */
-interface Reading {
-  readonly now: Millis;
-  readonly lengthOf: LengthOf;
-  readonly places: QueuePlaces;
-}
-
 export class Remote {
   readonly #options: RemoteOptions;
   readonly #unsaved = new UnsavedPlayback();
@@ -106,7 +103,7 @@ export class Remote {
   }
 
   /** All queues of the house. The party's is followed by its waiting songs, and a paused one is at its owner's place. */
-  #queuesOf({ queues, party }: People, { now, lengthOf, places }: Reading): readonly OwnedQueue[] {
+  #queuesOf({ queues, party }: People, { now, lengthOf, places }: QueueMoment): readonly OwnedQueue[] {
     return queues.all().map((one) => {
       if (isParty(one)) return { ...one, queue: withWaiting(one.queue, party.waiting()) };
       return this.#unsaved.over(one) ?? places.atOwnersPlace(one, positionAt(one.queue, now, lengthOf));
@@ -134,6 +131,7 @@ export class Remote {
         now,
         next: indexToPreload(queue, skipRulesOf(profile, people, library)),
         rules: skipRulesOf(profile, people, library),
+        recording: places.recordingOf(queue.songs[queue.index]),
         isResumable: hasPlace(places.recordingOf(queue.songs[queue.index])),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
@@ -158,6 +156,13 @@ export class Remote {
       const isBySomeoneElse = by !== undefined && by !== owner.who.profile;
       const rules = skipRulesOf(owner.who.profile, people, library);
       let changes: readonly QueueChange[] = [];
+      let chapters: readonly Chapter[] = [];
+      const loadChapters = async (): Promise<void> => {
+        const all = this.#queuesOf(people, { now: this.#options.now(), lengthOf, places });
+        const own = all.find(({ profile, device }) => profile === owner.who.profile && device === owner.device);
+        chapters = own ? await this.chaptersIn(own.queue) : [];
+      };
+
       const decide = (lamport: Lamport): readonly QueueChange[] => {
         const reading = { now: this.#options.now(), lengthOf, places };
         const moment = {
@@ -166,6 +171,7 @@ export class Remote {
           rules,
           nameOf: people.profiles.nameOf,
           first,
+          chapters,
           borrowers,
           isBySomeoneElse,
         };
@@ -175,13 +181,20 @@ export class Remote {
 
       const { clearedAt } = people.plays.historyOf(owner.who.profile);
       const start = update.songs && update.source && { href: update.source.href, clearedAt };
-      return people.queues.change(decide, { start, places: () => places.changes() }).catch((error: unknown) => {
+      const options = { start, places: () => places.changes(), prepare: update.press && loadChapters };
+      return people.queues.change(decide, options).catch((error: unknown) => {
         if (!this.#keepUnsaved(changes, people, places)) throw error;
         return 'local only' as const;
       });
     });
     if (isAtParty) await this.#takeTurn();
     return acknowledgement;
+  }
+
+  /** The chapters of a queue's current file. */
+  async chaptersIn({ songs, index }: Queue): Promise<readonly Chapter[]> {
+    const song = songs[index];
+    return song === undefined || isStationId(song) ? [] : this.#options.chaptersOf(song);
   }
 
   /** Stores a whole queue, as music apps do. They also send it unchanged or at the start of a file, whenever they open

@@ -1,11 +1,12 @@
 // Lists the devices of the house and what each plays, and gives them names.
+import { shortDeviceId } from '../../../lib/device-names.ts';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { titleOf } from '../../output/user-data.ts';
-import { fetchOnlineDevices, findOnlineDevice, shortDeviceId } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findOnlineDevice } from '../../resolve/device.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;
@@ -16,13 +17,13 @@ interface Activity {
   /** Only a playing queue, because scripts use this field to tell whether a device is playing. */
   readonly queue: QueueJson | null;
   readonly pausedQueue: QueueJson | null;
-  /** Null without a sleep timer. `remainingMs` is null if playback stops after the current song. */
-  readonly sleep: { readonly remainingMs: number | null } | null;
+  /** Null without a sleep timer. `remainingMs` is null if playback stops after the current song or chapter. */
+  readonly sleep: { readonly remainingMs: number | null; readonly afterChapter?: true } | null;
 }
 
 function sleepOf({ sleep }: QueueJson, houseMs: number): Activity['sleep'] {
   if (!sleep) return null;
-  if (sleep.atMs === null) return { remainingMs: null };
+  if (sleep.atMs === null) return { remainingMs: null, ...(sleep.afterChapter && { afterChapter: true }) };
   return sleep.atMs > houseMs ? { remainingMs: Math.round(sleep.atMs - houseMs) } : null;
 }
 
@@ -37,6 +38,7 @@ function activityOf(device: string, queues: readonly QueueJson[], houseMs: numbe
 
 function sleepText(sleep: Activity['sleep']): string {
   if (sleep === null) return '-';
+  if (sleep.afterChapter) return 'end of chapter';
   return sleep.remainingMs === null ? 'end of song' : `${Math.ceil(sleep.remainingMs / 60_000)} min`;
 }
 

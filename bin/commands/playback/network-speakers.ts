@@ -1,4 +1,5 @@
 // Hides and unhides network speakers, and turns their discovery on or off.
+import { findDevice, shortDeviceId } from '../../../lib/device-names.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
@@ -6,7 +7,7 @@ import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
-import { fetchOnlineDevices, findDevice, shortDeviceId } from '../../resolve/device.ts';
+import { fetchOnlineDevices } from '../../resolve/device.ts';
 import type { DevicesOptions } from './devices.ts';
 
 function printResult({ json }: DevicesOptions, value: unknown, text: string): void {

@@ -15,6 +15,7 @@ import { machineHandlers } from './machines.ts';
 import { networkHandlers } from './network.ts';
 import { partyHandlers } from './party.ts';
 import { placementHandlers } from './placements.ts';
+import { controlHandlers } from './control.ts';
 import { playbackHandlers } from './playback.ts';
 import { playlistHandlers } from './playlists.ts';
 import { playHandlers } from './plays.ts';
@@ -52,6 +53,7 @@ export const coreHandlers = {
   ...partyHandlers,
   ...placementHandlers,
   ...playbackHandlers,
+  ...controlHandlers,
   ...playlistHandlers,
   ...playHandlers,
   ...queueHandlers,

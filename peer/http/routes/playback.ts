@@ -1,29 +1,31 @@
 // Routes for remote control: the queues and the devices of the house.
 import assert from 'node:assert/strict';
-import type { playbackRoutes } from '../../../lib/api/playback.ts';
+import type { DeviceJson, playbackRoutes, QueueUpdate } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
+import type { Core } from '../../core/core.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
 import { checkDevicesCanPlay } from '../../playback/offline-speaker.ts';
 import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
+import type { ResolvedUpdate } from '../../playback/remote-control.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
-import type { Handlers, InputOf, RouteCall } from '../route.ts';
+import type { Handlers, InputOf } from '../route.ts';
 import { written } from '../shared.ts';
 
 /** Queues that aren't playing are only listed up to this position. Those of devices that nobody uses any more come
  *  after it. */
 const SILENT_SHOWN_MAX = 20;
 
+type QueueName = InputOf<'GET /api/queues/:person/:id', 'params'>;
+
 /** @throws PeerError NOT_FOUND, also for a queue that the caller may not see */
-async function queueNamed(
-  caller: Caller,
-  { person, id }: InputOf<'GET /api/queues/:person/:id', 'params'>,
-): Promise<HouseQueue> {
+async function queueNamed(caller: Caller, { person, id }: QueueName): Promise<HouseQueue> {
   const { profile } = await caller.core.person(person);
   const queues = await queuesFor(caller.core, await viewerOf(caller));
   const queue = queues.find((one) => one.profile === profile && one.device === id);
@@ -32,10 +34,7 @@ async function queueNamed(
 }
 
 /** Guests control only their own queues, on their own devices. @throws PeerError FORBIDDEN */
-async function checkGuest(
-  { core, params, body }: RouteCall<(typeof playbackRoutes)['POST /api/queues/:person/:id']>,
-  guest: Profile | undefined,
-): Promise<void> {
+async function checkGuest({ core }: Caller, params: QueueName, body: QueueUpdate, guest?: Profile): Promise<void> {
   if ((await core.person(params.person)).profile !== guest) throw new PeerError('FORBIDDEN', GUESTS_LISTEN);
   // The device that a queue is named after plays it by default, and may not have connected yet.
   const others = (body.devices ?? []).filter((one) => one !== params.id);
@@ -44,10 +43,61 @@ async function checkGuest(
     throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
 }
 
+/** Updates a queue, if the caller may. @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, SPEAKER_FAILED, TOO_LARGE */
+export async function changeQueue(caller: Caller, name: QueueName, update: ResolvedUpdate): Promise<Acknowledgement> {
+  const { core } = caller;
+  const who = await core.person(name.person);
+  const viewer = await viewerOf(caller);
+  if (viewer.isGuest) await checkGuest(caller, name, update, viewer.profile);
+  // Otherwise a member could read a private queue by moving it to their own device.
+  else if (!viewer.seesListeningOf(who.profile)) await queueNamed(caller, name);
+  // A radio's seed may be a playlist. `viewer.playlist` throws if the caller may not see it.
+  for (const seed of update.source?.radio ?? [])
+    if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
+
+  const owner = { who, device: name.id };
+  await checkDevicesCanPlay(core, owner, update);
+  return core.remote.change(owner, update, viewer.profile);
+}
+
 const NO_OUTPUT = {
   problem: 'no audio output was found; connect one, or choose another in the settings of that computer',
   problemCode: 'noOutput',
 } as const;
+
+export const devicesJson = async (core: Core): Promise<DeviceJson[]> =>
+  (await core.remote.devices()).map(
+    ({
+      id,
+      name = null,
+      type,
+      person,
+      machine,
+      offMs = null,
+      volume = null,
+      lateMs,
+      hasFixedVolume,
+      network,
+      lacksOutput,
+    }) => {
+      const kind = { isNetworkSpeaker: network !== undefined };
+      const { problem = null, problemCode } = lacksOutput ? NO_OUTPUT : (network ?? {});
+      return {
+        id,
+        name,
+        type,
+        person,
+        machine,
+        offMs,
+        volume,
+        lateMs,
+        ...(hasFixedVolume && { hasFixedVolume }),
+        ...kind,
+        problem,
+        ...(problemCode && { problemCode }),
+      };
+    },
+  );
 
 export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues': async (call) => {
@@ -73,20 +123,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues/:person/:id/entries': async (call) =>
     queuePageJson(call.core, await queueNamed(call, call.params), { ...call.query, viewer: await viewerOf(call) }),
 
-  'POST /api/queues/:person/:id': async (call) => {
-    const { params, body, core } = call;
-    const who = await core.person(params.person);
-    const viewer = await viewerOf(call);
-    if (viewer.isGuest) await checkGuest(call, viewer.profile);
-    // Otherwise a member could read a private queue by moving it to their own device.
-    else if (!viewer.seesListeningOf(who.profile)) await queueNamed(call, params);
-    // A radio's seed may be a playlist. `viewer.playlist` throws if the caller may not see it.
-    for (const seed of body.source?.radio ?? [])
-      if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
-    const owner = { who, device: params.id };
-    await checkDevicesCanPlay(core, owner, body);
-    return written(core.remote.change(owner, body, viewer.profile));
-  },
+  'POST /api/queues/:person/:id': (call) => written(changeQueue(call, call.params, call.body)),
 
   'GET /api/autoplay': async (call) => {
     const profile = await readableProfile(call, call.query.profile);
@@ -97,39 +134,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'POST /api/autoplay': ({ body, who, core }) =>
     written(core.people(({ queues }) => queues.setAutoplay(who, body.isOn))),
 
-  'GET /api/devices': async ({ core }) =>
-    (await core.remote.devices()).map(
-      ({
-        id,
-        name = null,
-        type,
-        person,
-        machine,
-        offMs = null,
-        volume = null,
-        lateMs,
-        hasFixedVolume,
-        network,
-        lacksOutput,
-      }) => {
-        const kind = { isNetworkSpeaker: network !== undefined };
-        const { problem = null, problemCode } = lacksOutput ? NO_OUTPUT : (network ?? {});
-        return {
-          id,
-          name,
-          type,
-          person,
-          machine,
-          offMs,
-          volume,
-          lateMs,
-          ...(hasFixedVolume && { hasFixedVolume }),
-          ...kind,
-          problem,
-          ...(problemCode && { problemCode }),
-        };
-      },
-    ),
+  'GET /api/devices': ({ core }) => devicesJson(core),
 
   'GET /api/devices/:id': async ({ params, core }) => {
     const known = await core.people(({ devices }) => devices.get(params.id));

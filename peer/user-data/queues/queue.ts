@@ -38,8 +38,11 @@ export interface Sounding {
   readonly isMovedByOthers?: boolean | undefined;
 }
 
-/** Playback stops at a time on the shared clock, or at the end of an entry. */
-export type Sleep = { readonly kind: 'at'; readonly at: Millis } | { readonly kind: 'song'; readonly entry: EntryId };
+/** Playback stops at a time on the shared clock, or at the end of an entry. With `inChapterMs`, it stops at the end of
+ *  the chapter that has this position. */
+export type Sleep =
+  | { readonly kind: 'at'; readonly at: Millis }
+  | { readonly kind: 'song'; readonly entry: EntryId; readonly inChapterMs?: Millis };
 
 export interface Radio {
   /** Ids of songs, albums, artists and genres, or "pl-" and the id of a playlist. */

@@ -173,18 +173,22 @@ const TIMER = codec.tuple({
   /** The time on the shared clock for `at`, and the entry for `song`. */
   end: codec.unchecked,
   changed: codec.withDefault(codec.count, 0),
+  /** Releases up to 0.9 drop this, and stop at the end of the file. */
+  inChapterMs: codec.optional(codec.count),
 });
 
 type Timer = codec.Decoded<typeof TIMER>;
 
 function timerOf({ sleep, sleepChanged: changed = 0 }: SessionRecord): Timer | undefined {
-  if (sleep) return { kind: sleep.kind, end: sleep.kind === 'at' ? sleep.at : sleep.entry, changed };
-  return changed > 0 ? { kind: 'off', end: 0, changed } : undefined;
+  if (sleep?.kind === 'song') return { kind: 'song', end: sleep.entry, changed, inChapterMs: sleep.inChapterMs };
+  if (sleep) return { kind: 'at', end: sleep.at, changed, inChapterMs: undefined };
+  return changed > 0 ? { kind: 'off', end: 0, changed, inChapterMs: undefined } : undefined;
 }
 
-function sleepOf({ kind, end }: Timer): Sleep | undefined {
+function sleepOf({ kind, end, inChapterMs }: Timer): Sleep | undefined {
   if (kind === 'at') return { kind, at: codec.count.decode(end) };
-  return kind === 'song' ? { kind, entry: codec.count.decode(end) } : undefined;
+  if (kind !== 'song') return undefined;
+  return { kind, entry: codec.count.decode(end), ...(inChapterMs !== undefined && { inChapterMs }) };
 }
 
 /** Reads anything but a list as a missing field. */
@@ -204,7 +208,7 @@ const SESSION_FIELDS = {
   sounding: codec.optional(codec.unchecked),
   hints: codec.optional(codec.checked((wire) => (wire instanceof Uint8Array ? wire : undefined))),
   cursor: ifList(cursorField),
-  timer: ifList(TIMER),
+  timer: ifList({ ...TIMER, encode: (timer: Timer) => trimmed(TIMER.encode(timer)) }),
 };
 
 const KNOWN_FIELDS = codec.tuple(SESSION_FIELDS);

@@ -38,6 +38,20 @@ async function openBook(t: Test, watch: Watch, name: string, files: Files) {
 
 const undo = (page: Page): Promise<void> => page.locator('.toast').getByRole('button', { name: common.undo }).click();
 
+async function stopsAfterChapter(t: Test, page: Page): Promise<void> {
+  const timer = (pressed: boolean) => page.getByRole('button', { name: words.sleep, pressed }).first();
+  await book.seekTo(page, 200);
+  await timer(false).click();
+  await page.getByRole('menuitem', { name: words.afterChapter }).click();
+  await timer(true).waitFor();
+
+  await book.seekTo(page, 957);
+  await timer(false).waitFor();
+  await book.elementPlaysAt(page);
+  await book.showsChapter(page, 'Landfall');
+  t.equal(await secondOf(page), 960);
+}
+
 appTest('a book in one file', async (t, watch) => {
   const { peer, api, page, pageOf, queueBecomes } = await openBook(t, watch, ONE_FILE_BOOK, await oneFileBook(t));
   await book.playAlbum(page);
@@ -86,6 +100,14 @@ appTest('a book in one file', async (t, watch) => {
     await book.elementPlaysAt(page, 2);
     await queueBecomes('the queue has the speed', ({ speed, playing }) => speed === 2 && playing);
     t.equal(await page.evaluate('lockScreen.rate'), 2);
+  });
+
+  await t.test('the sleep timer stops at the end of the chapter that a seek leads to', async (t) => {
+    await stopsAfterChapter(t, page);
+    await queueBecomes('the queue has stopped', ({ playing, sleep }) => !playing && sleep === null);
+    await book.seekTo(page, 200);
+    await book.press(page, common.play);
+    await book.elementPlaysAt(page, 2);
   });
 
   await t.test('a second device changes the speed, and takes the book over at that speed', async () => {
@@ -159,6 +181,10 @@ appTest('a book in one file', async (t, watch) => {
     await book.showsChapter(page, 'Open Water');
     await book.chooseSpeed(page, 0.75);
     await book.elementPlaysAt(page, 0.75);
+  });
+
+  await t.test('away from home, the sleep timer stops at the end of the chapter', async (t) => {
+    await stopsAfterChapter(t, page);
   });
 });
 

@@ -1,7 +1,7 @@
 // Machines that a command talks to, and those that people name.
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { isMeant } from '../../../bin/resolve/peer.ts';
+import { isMeant } from '../../../lib/typed-names.ts';
 import type { MemberJson } from '../../../lib/api/status.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { STATUS } from '../../fixtures/parts/example-json.ts';

@@ -101,6 +101,9 @@ t.test('devices shows what control and pause have done', async (t) => {
   t.match(await run('devices'), /^Kitchen +- +- +100 +idle /m);
   await run('play', '--album', 'blue', ...ON);
   for (const _ of TITLES.slice(1)) await run('control', 'next');
+  // After the first seconds of a song, `previous` would restart it.
+  await run('pause');
+  await run('control', 'seek', '0');
   await run('control', 'previous');
   t.match(await queueOf(house), { index: TITLES.length - 2 });
 

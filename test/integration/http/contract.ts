@@ -322,6 +322,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/wishlist/dismiss', { body: { profile, id: wanted!.id, dismissed: true } });
   await api('POST /api/imports/:id/undo', imported);
   await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
+  await api('POST /api/control', { body: { device: 'Kitchen', action: 'volume', volume: 40 } });
   await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
   await api('GET /api/devices/:id', { params: { id: device } });
   await api('GET /api/devices/:id/sound', { params: { id: device } });

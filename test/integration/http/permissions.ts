@@ -328,6 +328,7 @@ const API: Readonly<Record<string, Row>> = {
     by({ device: other, queue: songs, index: 0, positionMs: 0, playing: false }),
   ],
   'POST /api/playing': ['guest', by({ player: 'p', song, state: 'stopped', positionMs: 0 })],
+  'POST /api/control': ['guest', { body: { action: 'pause', device: 'attic' } }],
   'GET /api/devices': ['guest'],
   'GET /api/devices/:id': ['guest', ofDevice],
   'GET /api/devices/:id/sound': ['member', ofDevice],

@@ -63,6 +63,8 @@ t.test('commands play, control and name devices', async (t) => {
   ]);
   await does('play', '--artist', 'somebody', '--on', 'pocket', '--profile', 'Ben');
   await does('control', 'next', '--on', 'pocket');
+  await does('pause', '--on', 'pocket');
+  await does('control', 'seek', '0', '--on', 'pocket');
   await does('previous', '--on', 'pocket');
   t.match(await now(), { index: 0 });
   await does('next', '--on', 'pocket');

@@ -1,6 +1,6 @@
 // Network speakers in the API and on the command line: listing, volume, hiding and the discovery switch.
 import t from 'tap';
-import { findDevice, shortDeviceId } from '../../../bin/resolve/device.ts';
+import { findDevice, shortDeviceId } from '../../../lib/device-names.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';

@@ -17,7 +17,9 @@ export const PEOPLE: readonly Mutation[] = [
   {
     name: 'late-place-always-wins',
     why: 'A phone that returns home replaces a later place in a book with its own.',
-    patches: [{ file: 'lib/playback/progress.js', find: 'return lateByMs !== undefined && ', replace: 'return false && ' }],
+    patches: [
+      { file: 'lib/playback/progress.js', find: 'return lateByMs !== undefined && ', replace: 'return false && ' },
+    ],
     trace: {
       file: 'user-data/progress',
       claim: 'a late place is accepted only if it was heard after the latest place',

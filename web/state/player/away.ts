@@ -19,6 +19,7 @@ import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { isResumable, queuePlaces, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
+import { runLocalSleepTimer } from './local-sleep.ts';
 import * as now from './now.ts';
 import { keptPlace, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
@@ -106,7 +107,7 @@ function leave(): void {
 function sleepUpdate(): NonNullable<Update['sleep']> {
   const timer = sleep.peek();
   if (timer === null) return {};
-  if (timer.atMs === null) return { afterSong: true };
+  if (timer.atMs === null) return timer.afterChapter ? { afterChapter: true } : { afterSong: true };
   return { afterMs: Math.min(Math.max(0, Math.round(timer.atMs - networkNow())), SLEEP_MINUTES_MAX * 60_000) };
 }
 
@@ -199,3 +200,4 @@ effect(() => {
 });
 
 runLocalQueue();
+runLocalSleepTimer();

@@ -31,8 +31,6 @@ import { resumeAfterGap } from './resume-after-gap.ts';
 
 /** The number of songs by which a shuffle of the library grows. */
 const BATCH_SONGS = 250;
-/** Timeouts miss the time a phone spends asleep and changes to its clock, so the sleep timer polls the clock. */
-const SLEEP_CHECK_MS = 500;
 /** A phone may close the page without notice, so the position is saved this often. */
 const SAVE_MS = 3_000;
 
@@ -40,7 +38,7 @@ const SAVE_MS = 3_000;
  *  @returns true if the order is now a random one, which a peer could not repeat */
 export function applyLocally({ insert, shuffle, songs, sleep: timer, ended }: Update): boolean {
   if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
-  else if (timer && !timer.afterSong) sleep.value = null;
+  else if (timer && !timer.afterSong && !timer.afterChapter) sleep.value = null;
   if (ended !== undefined && !isPlaying.peek()) stopAfterSong();
 
   const before = queue.peek();
@@ -103,7 +101,7 @@ function savePosition(): void {
   noteHeard();
 }
 
-/** Installs the offline work: saving the position, adding more songs, skipping stalled ones, and the sleep timer. */
+/** Installs the offline work: saving the position, adding more songs, and skipping stalled ones. */
 export function runLocalQueue(): void {
   effect(() => {
     if (isConnected.value || !isPlaying.value) return undefined;
@@ -121,15 +119,4 @@ export function runLocalQueue(): void {
     () => isPlaying.value && state.value !== 'playing' && current.value !== undefined && isSkipped(current.value),
     skipStalled,
   );
-
-  effect(() => {
-    const atMs = sleep.value?.atMs;
-    if (isConnected.value || atMs == null) return undefined;
-    const timer = setInterval(() => {
-      if (networkNow() < atMs) return;
-      sleep.value = null;
-      if (isPlaying.peek()) engine.pause();
-    }, SLEEP_CHECK_MS);
-    return () => clearInterval(timer);
-  });
 }

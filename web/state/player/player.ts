@@ -47,7 +47,8 @@ export interface PlaceInQueue {
   readonly seconds: number;
 }
 
-function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick'): void {
+/** Plays another entry, from where the person would continue it. */
+export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick'): void {
   const target = queue.value.entries[index ?? -1];
   if (index === undefined || target === undefined) return;
   if (isRefused(target.song)) return sayNotDownloaded();
@@ -294,16 +295,6 @@ export function toggle(): void {
 export const next = (): void =>
   jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }), 'next');
 
-/** After this many seconds, Previous restarts the current song. */
-export const RESTART_SECONDS = 3;
-
-export function previous(): void {
-  const { entries, index } = queue.value;
-  const earlier = entries.slice(0, index).findLastIndex(({ song }) => !isSkipped(song));
-  if (secondsNow() > RESTART_SECONDS || earlier < 0) seek(0);
-  else jumpTo(earlier);
-}
-
 export function seek(seconds: number): void {
   const entry = queues.currentOf(queue.peek());
   if (entry) jumpToPlace({ entry, seconds: Math.min(Math.max(0, seconds), entry.song.durationMs / 1000) });
@@ -341,7 +332,7 @@ export function setSpeed(speed: number): void {
 /** @param timer an empty one turns it off */
 export function setSleep(timer: NonNullable<Update['sleep']>): void {
   // The song may be about to end, and the next one must not begin.
-  if (timer.afterSong) sleep.value = { atMs: null };
+  if (timer.afterSong || timer.afterChapter) sleep.value = { atMs: null, afterChapter: timer.afterChapter === true };
   void queueSync.update({ sleep: timer });
 }
 

@@ -1,60 +1,35 @@
-// Previous, Next and the steps, as a listener presses them. In a book they move by chapter, or else by file.
-import { isContinuous, isSameBook } from './books.ts';
+// Carries out Previous, Next and the steps, as a listener presses them. lib/playback/steps.ts decides where they lead.
+import { previousIndex } from '../../../lib/playback/next.ts';
+import { destinationOf, type Step, STEP_BACK_MS, STEP_FORWARD_MS } from '../../../lib/playback/steps.ts';
+import { toRecording } from './bookmarks.ts';
 import { chapters } from './chapters.ts';
-import { current, isBook, queue, secondsNow } from './now.ts';
+import { queue, repeat, secondsNow } from './now.ts';
 import { isSkipped } from './playable.ts';
-import { jumpToPlace, next, previous, RESTART_SECONDS, seek } from './player.ts';
+import { jumpTo, jumpToPlace } from './player.ts';
+import { indexAfter } from './queue.ts';
 
-export const STEP_BACK_SECONDS = 15;
-export const STEP_FORWARD_SECONDS = 30;
+export const STEP_BACK_SECONDS = STEP_BACK_MS / 1000;
+export const STEP_FORWARD_SECONDS = STEP_FORWARD_MS / 1000;
 
-/** A player may land slightly before the chapter that it was sent to, and Next must still leave that chapter. */
-const LANDING_SECONDS = 0.5;
+function take(step: Step): void {
+  const list = queue.peek();
+  const destination = destinationOf(step, {
+    list,
+    positionMs: secondsNow() * 1000,
+    chapters: chapters.peek(),
+    nextIndex: indexAfter(list, repeat.peek(), { isAsked: true, isSkipped }),
+    previousIndex: previousIndex(list, ({ song }) => !isSkipped(song)),
+    recordingOf: ({ song }) => (song.isStation ? undefined : toRecording(song)),
+  });
 
-const chapterStarts = (): number[] => chapters.peek().map(({ startMs }) => startMs / 1000);
-
-/** Whether the book has neither chapters nor other files to move by. */
-function isUndivided(): boolean {
-  const song = current.peek();
-  const hasOtherFile = queue
-    .peek()
-    .entries.some((one) => song && one.song.id !== song.id && isSameBook(song, one.song));
-  return chapters.peek().length < 2 && !hasOtherFile;
+  const entry = destination && list.entries[destination.index];
+  if (!entry) return;
+  if (destination.kind === 'position') jumpToPlace({ entry, seconds: destination.positionMs / 1000 });
+  else jumpTo(destination.index, destination.kind === 'follows' ? 'next' : 'pick');
 }
 
-/** Moves by some seconds, which may lead into the neighbouring file of a book. */
-export function stepBy(seconds: number): void {
-  const { entries, index } = queue.peek();
-  const song = current.peek();
-  if (song === undefined) return;
-
-  const target = secondsNow() + seconds;
-  const overflow = target - song.durationMs / 1000;
-  const neighbour = target < 0 ? entries[index - 1] : overflow >= 0 ? entries[index + 1] : undefined;
-  if (!neighbour || !isContinuous(song, neighbour.song) || isSkipped(neighbour.song)) return seek(target);
-
-  const length = neighbour.song.durationMs / 1000;
-  const inNeighbour = target < 0 ? length + target : overflow;
-  // A file that is shorter than the step plays from its start.
-  jumpToPlace({ entry: neighbour, seconds: inNeighbour < length ? Math.max(0, inNeighbour) : 0 });
-}
-
+export const stepBy = (seconds: number): void => take({ kind: 'by', ms: seconds * 1000 });
 export const stepBack = (): void => stepBy(-STEP_BACK_SECONDS);
 export const stepForward = (): void => stepBy(STEP_FORWARD_SECONDS);
-
-export function skipBack(): void {
-  if (isBook.peek() && isUndivided()) return stepBack();
-
-  const start = chapterStarts().findLast((seconds) => seconds < secondsNow() - RESTART_SECONDS);
-  if (start === undefined) previous();
-  else seek(start);
-}
-
-export function skipForward(): void {
-  const { entries, index } = queue.peek();
-  if (isBook.peek() && isUndivided() && index === entries.length - 1) return stepForward();
-
-  const start = chapterStarts().find((seconds) => seconds > secondsNow() + LANDING_SECONDS);
-  if (start === undefined) next();
-  else seek(start);
-}
+export const skipBack = (): void => take({ kind: 'previous' });
+export const skipForward = (): void => take({ kind: 'next' });

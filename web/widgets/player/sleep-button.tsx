@@ -3,7 +3,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { number, timeOfDay } from '../../locales/format.ts';
-import { current, sleep } from '../../state/player/now.ts';
+import { current, isBook, sleep } from '../../state/player/now.ts';
 import { setSleep } from '../../state/player/player.ts';
 import { player as words } from '../../locales/texts.ts';
 import { networkNow } from '../../api/time.ts';
@@ -22,13 +22,18 @@ function stopIn(minutes: number): void {
 const offLabel = (atMs: number | null): string =>
   atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - networkNow()) / 60_000))));
 
+const atEndItem = (): MenuItem => ({
+  icon: 'song',
+  text: isBook.value ? words.afterChapter : words.afterSong,
+  worksOffline: true,
+  act: () => setSleep(isBook.peek() ? { afterChapter: true } : { afterSong: true }),
+});
+
 const itemsOf = (): MenuItem[] => [
   ...(sleep.value === null
     ? []
     : [{ icon: 'close', text: offLabel(sleep.value.atMs), worksOffline: true, act: stayAwake } as const]),
-  ...(current.value?.isStation
-    ? []
-    : [{ icon: 'song', text: words.afterSong, worksOffline: true, act: () => setSleep({ afterSong: true }) } as const]),
+  ...(current.value?.isStation ? [] : [atEndItem()]),
   ...MINUTES.map((minutes): MenuItem => ({
     icon: 'sleep',
     text: minutes === 60 ? words.anHour : words.afterMinutes(number(minutes)),

@@ -1,6 +1,6 @@
 // Finding the device that `--on` names.
 import t from 'tap';
-import { findDevice } from '../../../bin/resolve/device.ts';
+import { findDevice } from '../../../lib/device-names.ts';
 
 const names = ['Kodi (h4)', 'Kitchen', 'Kitchen TV', 'Café', 'cafe1 corner'];
 const devices = names.map((called, i) => ({ called, id: `cafe${i}`.padEnd(32, String(i)) }));

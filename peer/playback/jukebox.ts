@@ -1,6 +1,7 @@
 // Turns the actions of a music app's jukebox into updates of a queue on a speaker.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';
+import { firstIndex } from '../../lib/playback/next.ts';
 import { type RemoteAction, startsOwnQueue } from '../../lib/playback/whose-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
@@ -70,7 +71,9 @@ function updateFor(
       const { songs } = action;
       if (songs.length === 0) return undefined;
       const isFirst = takeover.isNewQueue || queue?.queue.songs.length === 0;
-      return isFirst ? newList(songs, queue, takeover) : { insert: { songs, place: 'end', isAdded: false } };
+      // A single song counts as added by hand, so that it plays even if it is hidden.
+      const insert = { songs, place: 'end', isAdded: songs.length === 1 } as const;
+      return isFirst ? newList(songs, queue, takeover) : { insert };
     }
     case 'remove':
       return queue && { remove: queue.queue.entries.slice(action.index, action.index + 1).map(({ id }) => id) };
@@ -116,7 +119,8 @@ function skipped({ index, offsetMs, starts }: Skip, queue: HouseQueue): Resolved
   if (offsetMs) return { index, positionMs: offsetMs, playing };
 
   const isStartOfList = index === 0 && (isJustSet(queue) || !playing);
-  if (isStartOfList) return { index, playing, cause: 'list' };
+  const first = isJustSet(queue) ? firstIndex(queue.queue.entries, queue.rules) : index;
+  if (isStartOfList) return { index: first, playing, cause: 'list' };
 
   const isSeek = offsetMs === 0 && index === place.index && place.playing && !isJustSet(queue);
   return { index, playing, ...(isSeek && { positionMs: 0 }) };

@@ -10,11 +10,13 @@ import {
   songsToQueue,
   upcomingIn,
 } from '../../../lib/playback/next.ts';
+import { type JukeboxAction, jukeboxChange } from '../../../peer/playback/jukebox.ts';
 import { queuePageJson } from '../../../peer/playback/queue-json.ts';
 import type { HouseQueue } from '../../../peer/playback/remote.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import type { Viewer } from '../../../peer/user-data/viewer.ts';
 import { anna, annasQueue, song as songNamed, songs } from '../../fixtures/parts/annas-queue.ts';
+import { PHONE } from '../../fixtures/parts/house-in-memory.ts';
 
 /** Capitals are hidden, and a dash is unavailable. */
 const entriesOf = (names: string) => [...names].map((song, id) => ({ id, song, isAdded: false }));
@@ -112,6 +114,17 @@ t.test('a hidden song plays if it was tapped or queued on its own', async (t) =>
   await update({ insert: { songs: songs('yz') } });
   await update({ insert: { songs: songs('ab') } });
   t.equal(await playToEnd(), 'axzabc');
+});
+
+t.test("a jukebox's list skips hidden songs from its start, but not one that is added on its own", async (t) => {
+  const { update, hide, shown, playToEnd } = hidingQueue(t);
+  const act = async (action: JukeboxAction) =>
+    update(jukeboxChange(action, { who: anna, speaker: PHONE, queue: await shown() })?.update ?? {});
+  await hide('acx');
+  await act({ kind: 'set', songs: songs('abc') });
+  await act({ kind: 'skip', index: 0, starts: true });
+  await act({ kind: 'add', songs: songs('x') });
+  t.equal(await playToEnd(), 'bx');
 });
 
 t.test('a pick survives coming home', async (t) => {

@@ -79,16 +79,23 @@ function declarePlaying(program: Command): void {
     .option('--album <words...>', 'Play an album')
     .option('--artist <words...>', 'Play all songs by an artist, or narrow down --album')
     .option('--playlist <name...>', 'Play a playlist')
+    .option('--liked', 'Play your Liked Songs')
     .option('--output <file>', 'Save the original file instead of playing it (use "-" for stdout)', filePath)
     .option('--file <id>', 'ID of the file to use, if the song has more than one')
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
-    .option('--shuffle', 'Shuffle all matching songs')
+    .option('--shuffle', 'Shuffle all matching songs, or the whole library if no song is given')
+    .option('--next', 'Play after the current song, on the device that you are using or that --on names')
+    .option('--queue', 'Add to your queue on that device instead of playing now')
     .option('--on <device...>', 'Play on another device, or move your current playback there if no song is given')
     .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'));
+    .addHelpText(
+      'after',
+      examples('play please hold', 'play --album salt roads', 'play --shuffle --on kitchen', 'play please hold --next'),
+    );
   actionWithDevice(play, async (words, options) => {
-    const isEmpty = words.length === 0 && !options.album && !options.artist && !options.playlist && !options.on;
+    const isEmpty =
+      words.length === 0 && !['album', 'artist', 'playlist', 'liked', 'shuffle', 'on'].some((name) => options[name]);
     if (isEmpty) play.error('error: name a song');
     await (await import('../commands/playback/play.ts')).play(words, all(options));
   });

@@ -14,6 +14,7 @@ import { privacyNotice } from '../output/privacy.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
 import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { type AddedPlace, addToQueue } from '../player/add-to-queue.ts';
 import { listen } from '../player/listen.ts';
 import { type DeviceOptions, playOn } from '../player/play-on.ts';
 import { pageSource } from '../player/queue-source.ts';
@@ -121,12 +122,13 @@ export async function add(
 export interface PlayOptions extends ProfileOptions, DeviceOptions {
   readonly shuffle?: boolean;
   readonly player?: string;
+  readonly place?: AddedPlace | undefined;
 }
 
 /** Plays a playlist in its order, or shuffled. */
 export async function play(
   name: readonly string[],
-  { shuffle = false, player, on, yes, ...options }: PlayOptions,
+  { shuffle = false, player, on, yes, place, ...options }: PlayOptions,
 ): Promise<void> {
   if (on && player !== undefined) throw new PeerError('BAD_USAGE', "--on can't be combined with --player");
   const profile = profileOf(options);
@@ -141,14 +143,9 @@ export async function play(
     );
   if (missing > 0) process.stderr.write(`Skipping ${plural(missing, 'unavailable song')}\n`);
   await hintAtNewProfile(client, options);
-  if (on)
-    return playOn(client, songs, {
-      on: on.join(' '),
-      profile,
-      yes,
-      shuffle,
-      source: pageSource('playlists', playlist),
-    });
+  const source = pageSource('playlists', playlist);
+  if (place) return addToQueue(client, songs, { place, on: on?.join(' '), profile, shuffle, source });
+  if (on) return playOn(client, songs, { on: on.join(' '), profile, yes, shuffle, source });
   await listen(client, songs, { profile, shuffle, player });
 }
 

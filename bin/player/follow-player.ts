@@ -1,10 +1,11 @@
 // Follows one player process from start to exit, and reports to `listening`, which measures how long a song is heard.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
-import { type Progress, TICK_MS } from '../../lib/music/play-time.ts';
+import { TICK_MS } from '../../lib/music/play-time.ts';
 import { placeForSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 import { followMpv } from './mpv.ts';
 import type { FindNext } from './mpv-playlist.ts';
+import type { PlayerListener } from './player-listener.ts';
 import type { PlayerName } from './player-names.ts';
 
 export interface Following {
@@ -17,7 +18,11 @@ export interface Following {
 /** The longest wait, after mpv has exited, for the last messages that it sent. */
 const LAST_WORDS_MS: Millis = 50;
 
-export async function followPlayer(name: PlayerName, listening: Progress, findNext?: FindNext): Promise<Following> {
+export async function followPlayer(
+  name: PlayerName,
+  listening: PlayerListener,
+  findNext?: FindNext,
+): Promise<Following> {
   const place = name === 'mpv' ? await placeForSocket() : undefined;
   const ended = new AbortController();
   const ticks = setInterval(() => listening.tick(), TICK_MS);

@@ -8,8 +8,9 @@ import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { playSongs } from './play-songs.ts';
+import { playSongs, type PlaySongsOptions } from './play-songs.ts';
 import { PlayRecorder } from './record-plays.ts';
+import { shuffledLibrary } from './shuffled-library.ts';
 
 export interface ListenOptions {
   readonly profile: string;
@@ -28,10 +29,20 @@ export async function listen(client: Client, songs: readonly SongJson[], options
   const wanted = options.shuffle ? shuffle(heard) : heard;
   // If a clean version has replaced an explicit song, the chosen file is ignored, because it is the explicit one.
   const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
+  await playAndRecord(client, wanted, { profile, player, file });
+}
 
-  const recorder = new PlayRecorder(client, profile);
+export const listenToLibrary = (client: Client, options: Pick<ListenOptions, 'player' | 'profile'>): Promise<void> =>
+  playAndRecord(client, shuffledLibrary(client, options.profile), options);
+
+async function playAndRecord(
+  client: Client,
+  songs: Iterable<SongJson> | AsyncIterable<SongJson>,
+  options: Omit<PlaySongsOptions, 'recorder'>,
+): Promise<void> {
+  const recorder = new PlayRecorder(client, options.profile);
   try {
-    await playSongs(client, wanted, { player, file, recorder });
+    await playSongs(client, songs, { ...options, recorder });
   } finally {
     await recorder.end();
   }

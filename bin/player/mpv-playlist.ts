@@ -9,8 +9,9 @@ import type { MpvNews, MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 export interface NextSong {
   readonly url: string;
   readonly title: string;
-  /** mpv's options that level the song. They change when it is measured. Never rejects. */
-  gainOptions(): Promise<Record<string, string>>;
+  /** mpv's options that level the song and say where it starts. They change when it is measured, or is heard on
+   *  another device. Never rejects. */
+  options(): Promise<Record<string, string>>;
   /** Called when mpv moves on to this song. */
   onStart(): void;
 }
@@ -20,8 +21,8 @@ export type FindNext = () => Promise<NextSong | undefined>;
 
 /** mpv's own exit code for a file that it could not play. */
 const UNPLAYABLE = 2;
-/** The interval at which the next song's gain is checked. */
-const GAIN_CHECK_MS: Millis = 3_000;
+/** The interval at which the next song's options are checked. */
+const OPTIONS_CHECK_MS: Millis = 3_000;
 /** Replacing the next song later than this before the end of the current one could be heard. */
 const REPLACE_SECONDS = 3;
 
@@ -52,30 +53,30 @@ export class MpvPlaylist {
     }
   }
 
-  /** Appends the next song, and replaces that entry whenever its gain changes, until the current one nearly ends. */
+  /** Appends the next song, and replaces that entry whenever its options change, until the current one nearly ends. */
   async #queueNext(): Promise<void> {
     if (this.#hasAsked) return;
     this.#hasAsked = true;
     const song = await this.#findNext();
     if (!song) return;
-    let gain = await song.gainOptions();
-    this.#append(song, gain);
+    let options = await song.options();
+    this.#append(song, options);
     for (;;) {
-      await pause(GAIN_CHECK_MS, undefined, { ref: false });
+      await pause(OPTIONS_CHECK_MS, undefined, { ref: false });
       if (this.#queued?.song !== song) return;
-      const newest = await song.gainOptions();
+      const newest = await song.options();
       const secondsLeft = await new Promise((resolve) =>
         this.#socket.send(['get_property', 'time-remaining'], resolve),
       );
       if (this.#queued?.song !== song || !(Number(secondsLeft) > REPLACE_SECONDS)) return;
-      if (isDeepStrictEqual(newest, gain)) continue;
+      if (isDeepStrictEqual(newest, options)) continue;
       this.#socket.send(['playlist-clear']);
-      this.#append(song, (gain = newest));
+      this.#append(song, (options = newest));
     }
   }
 
-  #append(song: NextSong, gain: Record<string, string>): void {
-    const options = { 'force-media-title': printable(song.title), ...gain };
+  #append(song: NextSong, own: Record<string, string>): void {
+    const options = { 'force-media-title': printable(song.title), ...own };
     this.#socket.send({ name: 'loadfile', url: song.url, flags: 'append', options }, (answer) => {
       this.#queued = { song, id: (answer as { playlist_entry_id?: number } | undefined)?.playlist_entry_id };
     });

@@ -3,18 +3,24 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
 import { afterFailure, type Streak } from '../../lib/playback/failures.ts';
-import { systemClock } from '../../lib/time.ts';
+import { recordingOfSong } from '../../lib/playback/known-progress.ts';
+import { areOneBook } from '../../lib/playback/resumable.ts';
+import type { Arrival } from '../../lib/playback/start.ts';
+import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { onlineMachineCounts } from '../output/availability.ts';
 import { titleOf } from '../output/user-data.ts';
 import { Leveller, mpvGainOptions } from './levelling.ts';
 import type { NextSong } from './mpv-playlist.ts';
+import { Places } from './places.ts';
 import { choosePlayer, play } from './player.ts';
 import { type Recorder, SongInPlayer } from './song-in-player.ts';
 import { Upcoming } from './upcoming.ts';
 
 export interface PlaySongsOptions {
+  /** The person whose places in books are used and saved. */
+  readonly profile: string;
   /** Name of the player. */
   readonly player?: string | undefined;
   /** The ID of the file to play, for a single song that has several files. */
@@ -41,31 +47,45 @@ export async function playSongs(
   options: PlaySongsOptions,
 ): Promise<void> {
   const upcoming = new Upcoming(songs);
-  const playback = new Playback(client, upcoming, options);
-  for await (const song of upcoming) if ((await playback.playFrom(song)) === 'stop') return;
+  const places = new Places(client, options.profile, Array.isArray(songs) ? songs : []);
+  const playback = new Playback(client, upcoming, places, options);
+  try {
+    for await (const song of upcoming) if ((await playback.playFrom(song)) === 'stop') return;
+  } finally {
+    await places.end();
+  }
 }
 
 class Playback {
   readonly #client: Client;
   readonly #upcoming: Upcoming<SongJson>;
   readonly #options: PlaySongsOptions;
+  readonly #places: Places;
   readonly #leveller: Leveller;
   #failures: Streak | undefined;
+  /** Why the next player is started. */
+  #arrival: Arrival = { kind: 'list' };
   #hasPlayed = false;
 
-  constructor(client: Client, upcoming: Upcoming<SongJson>, options: PlaySongsOptions) {
+  constructor(client: Client, upcoming: Upcoming<SongJson>, places: Places, options: PlaySongsOptions) {
     this.#client = client;
     this.#upcoming = upcoming;
+    this.#places = places;
     this.#options = options;
     this.#leveller = new Leveller(client);
   }
 
   /** Starts a player with this song, and waits until it exits. An mpv goes on to take songs from the upcoming ones. */
   async playFrom(first: SongJson): Promise<NextStep> {
-    if (!(await isAvailable(this.#client, first))) {
-      reportLeftOut(first, NO_MACHINE_HAS_IT);
+    const { positionMs, instead } = await this.#places.startOf(first, this.#arrival);
+    if (instead) {
+      this.#places.follow(instead);
+      this.#upcoming.replace(instead);
+      this.#arrival = { kind: 'chosen' };
       return 'continue';
     }
+
+    if (!(await isAvailable(this.#client, first))) return leaveOut(first, NO_MACHINE_HAS_IT);
 
     const second = await this.#upcoming.peek(0);
     let stream;
@@ -73,32 +93,47 @@ class Playback {
       stream = await this.#requestStream(first, second);
     } catch (error) {
       if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
-      reportLeftOut(first, messageOf(error));
-      return 'continue';
+      return leaveOut(first, messageOf(error));
     }
 
     const { player: asked, recorder } = this.#options;
     const player = await choosePlayer({ asked, codec: first.codec });
     const firstGainDb = await this.#leveller.gainOf(first, second);
     this.#leveller.started(first);
-    const run: PlayerRun = { current: new SongInPlayer(first, recorder), firstGainDb, hadUrlExpired: false };
+    const startMs = player.name === 'mpg123' ? 0 : positionMs;
+    const current = new SongInPlayer(first, startMs, recorder, this.#places);
+    const run: PlayerRun = { current, firstGainDb, hadUrlExpired: false };
 
     try {
-      const exitCode = await play(player, { ...stream, gainDb: firstGainDb }, run.current, () => this.#findNext(run));
+      const order = { ...stream, gainDb: firstGainDb, startMs };
+      const exitCode = await play(player, order, current, () => this.#findNext(run));
       if (exitCode !== 0) {
         process.exitCode = exitCode;
         return 'stop';
       }
 
-      if (await this.#upcoming.peek(0)) run.current.leave();
+      if (current.isOutdated) return this.#playAgain(current.song, { kind: 'resumes', positionMs: 0 });
+
+      current.savePlace({ isLeaving: true });
+      this.#arrival = after(current.song);
+      if (await this.#upcoming.peek(0)) current.leave();
       this.#recordSuccess();
       return 'continue';
     } catch (error) {
       if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+      this.#arrival = after(current.song);
       return await this.#handleFailedSong(run, error);
     } finally {
+      current.savePlace({ isLeaving: false });
       recorder.tell(run.current.song.id, 'stopped');
     }
+  }
+
+  /** Starts another player with this song, or wherever the person's place in it has moved. */
+  #playAgain(song: SongJson, arrival: Arrival): NextStep {
+    this.#upcoming.putBack(song);
+    this.#arrival = arrival;
+    return 'continue';
   }
 
   async #requestStream(song: SongJson, next: SongJson | undefined) {
@@ -118,16 +153,26 @@ class Playback {
       const [song, next] = await Promise.all([this.#upcoming.peek(0), this.#upcoming.peek(1)]);
       if (!song || !(await isAvailable(this.#client, song))) return undefined;
 
+      const arrival = after(run.current.song);
+      let start = await this.#places.startOf(song, arrival);
+      if (start.instead) return undefined;
+
       const { url, title, expiresAt } = await this.#requestStream(song, next);
       const onStart = (): void => {
         this.#upcoming.skip();
         this.#leveller.started(song);
-        run.current.moveOn(song);
+        run.current.moveOn(song, start.positionMs);
         run.hadUrlExpired = systemClock.wall() >= expiresAt;
         this.#recordSuccess();
       };
-      const gainOptions = async () => mpvGainOptions(await this.#leveller.gainOf(song, next), run.firstGainDb);
-      return { url, title, gainOptions, onStart };
+      const hasOwnPlace = !areOneBook(recordingOfSong(run.current.song), recordingOfSong(song));
+      const options = async (): Promise<Record<string, string>> => {
+        const newest = hasOwnPlace ? await this.#places.startOf(song, arrival).catch(() => start) : start;
+        if (!newest.instead) start = newest;
+        const gain = mpvGainOptions(await this.#leveller.gainOf(song, next), run.firstGainDb);
+        return { ...gain, start: mpvStartOf(start.positionMs) };
+      };
+      return { url, title, options, onStart };
     } catch {
       return undefined;
     }
@@ -141,14 +186,8 @@ class Playback {
   /** @throws the player's error, if playback ends here and no better reason is known */
   async #handleFailedSong({ current: { song }, hadUrlExpired }: PlayerRun, error: unknown): Promise<NextStep> {
     // A queued song's URL can expire during a very long pause, so the song gets another try with a new one.
-    if (hadUrlExpired) {
-      this.#upcoming.putBack(song);
-      return 'continue';
-    }
-    if (!(await isAvailable(this.#client, song))) {
-      reportLeftOut(song, NO_MACHINE_HAS_IT);
-      return 'continue';
-    }
+    if (hadUrlExpired) return this.#playAgain(song, { kind: 'chosen' });
+    if (!(await isAvailable(this.#client, song))) return leaveOut(song, NO_MACHINE_HAS_IT);
 
     const hasNext = (await this.#upcoming.peek(0)) !== undefined;
     const failure = { song, atMs: systemClock.now(), hasNext, isFinal: !hasNext && !this.#hasPlayed };
@@ -162,6 +201,18 @@ class Playback {
     reportLeftOut(song, reason ?? messageOf(error));
     return givesUp ? 'stop' : 'continue';
   }
+}
+
+const after = (song: SongJson): Arrival => ({ kind: 'follows', previous: recordingOfSong(song) });
+
+/** Without 'none', the first song's --start would apply to every song. */
+const mpvStartOf = (positionMs: Millis): string => (positionMs > 0 ? String(positionMs / 1_000) : 'none');
+
+/** A book stops at a file that can't be played, because going on would move the place past it. */
+function leaveOut(song: SongJson, why: string): NextStep {
+  reportLeftOut(song, why);
+  const { reaction } = afterFailure({ song, atMs: systemClock.now(), hasNext: true, isOffline: true });
+  return reaction === 'skip' ? 'continue' : 'stop';
 }
 
 function reportLeftOut(song: SongJson, why: string): void {

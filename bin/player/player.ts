@@ -10,7 +10,7 @@ import { checkAudioOutput } from './audio-output.ts';
 import { ffplayFailure } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
 import { gainArguments } from './levelling.ts';
-import type { Progress } from '../../lib/music/play-time.ts';
+import type { PlayerListener } from './player-listener.ts';
 import { type PlayerName, PLAYERS } from './player-names.ts';
 import { clearProgress, QUIET } from './mpv.ts';
 import { supportedOptions } from '../../peer/speakers/mpv/mpv-options.ts';
@@ -63,19 +63,26 @@ export interface PlayerOrder {
   /** Title that the player shows. A title with dashes in front is no option. */
   readonly title: string;
   readonly gainDb?: number;
+  /** The position to start at. mpg123 ignores it. */
+  readonly startMs?: Millis;
   /** Path of the socket that mpv opens. */
   readonly socket?: string | undefined;
 }
 
-export function playerArguments(name: PlayerName, { url, title, gainDb = 0, socket }: PlayerOrder): readonly string[] {
+export function playerArguments(name: PlayerName, order: PlayerOrder): readonly string[] {
+  const { url, title, gainDb = 0, startMs = 0, socket } = order;
   const gain = gainArguments(name, gainDb);
+  const seconds = startMs > 0 ? [String(startMs / 1_000)] : [];
   switch (name) {
     case 'mpv': {
       const ipc = socket === undefined ? [] : [`--input-ipc-server=${socket}`];
-      return ['--no-video', QUIET, ...ipc, ...gain, `--force-media-title=${printable(title)}`, '--', url];
+      const start = seconds.map((at) => `--start=${at}`);
+      return ['--no-video', QUIET, ...ipc, ...gain, ...start, `--force-media-title=${printable(title)}`, '--', url];
     }
-    case 'ffplay':
-      return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', ...gain, '-i', url];
+    case 'ffplay': {
+      const start = seconds.flatMap((at) => ['-ss', at]);
+      return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', ...gain, ...start, '-i', url];
+    }
     case 'mpg123':
       return ['--verbose', ...gain, url];
   }
@@ -97,7 +104,7 @@ const SIGNAL_MS: Millis = 50;
 export async function play(
   player: Player,
   song: Omit<PlayerOrder, 'socket'>,
-  listening: Progress,
+  listening: PlayerListener,
   findNext?: FindNext,
 ): Promise<number> {
   const following = await followPlayer(player.name, listening, findNext);
@@ -123,7 +130,7 @@ export async function play(
       stdio: ['inherit', 'inherit', player.name === 'ffplay' ? 'pipe' : 'inherit'],
       env: playerEnvironment(process.env),
     });
-    const failed = child.stderr ? ffplayFailure(child.stderr) : undefined;
+    const failed = child.stderr ? ffplayFailure(child.stderr, listening) : undefined;
     const [code] = (await once(child, 'exit')) as [number | null];
     // Ctrl-C may have ended the player before the signal comes here.
     if (code !== 0) await Promise.race([stopped, pause(SIGNAL_MS)]);

@@ -6,7 +6,11 @@ export interface Source {
   readonly name: string;
   readonly href: string;
   readonly radio?: readonly string[];
+  readonly isLibrary?: boolean;
 }
+
+export const LIBRARY_SOURCE: Source = { name: 'All songs', href: '/songs', isLibrary: true };
+export const LIKED_SOURCE: Source = { name: 'Liked Songs', href: '/liked' };
 
 export interface Named {
   readonly id: string;

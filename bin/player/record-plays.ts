@@ -7,7 +7,7 @@ import type { Client } from '../client.ts';
 import type { Listened } from '../../lib/music/play-time.ts';
 
 /** A peer answers within half a second. One that doesn't is frozen, and must not keep the command from exiting. */
-const ANSWER_MS_MAX: Millis = 3_000;
+export const ANSWER_MS_MAX: Millis = 3_000;
 
 export class PlayRecorder {
   readonly #client: Client;

@@ -1,15 +1,23 @@
 // Looks ahead in a list that may be endless, such as the radio's, without reading more of it than is asked for.
 
+async function* iterate<T>(items: Iterable<T> | AsyncIterable<T>): AsyncGenerator<T, undefined> {
+  yield* items;
+  return undefined;
+}
+
 export class Upcoming<T> {
-  readonly #items: AsyncIterator<T, undefined>;
+  #items: AsyncIterator<T, undefined>;
   readonly #ahead: Promise<T | undefined>[] = [];
   #failure: unknown;
 
   constructor(items: Iterable<T> | AsyncIterable<T>) {
-    this.#items = (async function* () {
-      yield* items;
-      return undefined;
-    })();
+    this.#items = iterate(items);
+  }
+
+  /** Drops all that is left, and goes on with these. */
+  replace(items: Iterable<T>): void {
+    this.#items = iterate(items);
+    this.#ahead.length = 0;
   }
 
   /** @param offset 0 for the item that is next

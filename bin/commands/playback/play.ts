@@ -5,11 +5,14 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { checkPlayOptions } from '../../options/play-conflicts.ts';
 import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
 import { writeOutput } from '../../output/file.ts';
 import { titleOf } from '../../output/user-data.ts';
-import { listen } from '../../player/listen.ts';
-import { type DeviceOptions, playOn, takeTo } from '../../player/play-on.ts';
+import { type AddedPlace, addToQueue } from '../../player/add-to-queue.ts';
+import { listen, listenToLibrary } from '../../player/listen.ts';
+import { type DeviceOptions, playOn, shuffleLibraryOn, takeTo } from '../../player/play-on.ts';
+import { selectLiked } from '../../resolve/liked.ts';
 import { selectSongs } from '../../resolve/selection.ts';
 import { play as playPlaylist } from '../playlist.ts';
 
@@ -19,38 +22,42 @@ export interface PlayOptions extends DataOptions, DeviceOptions {
   readonly file?: string;
   readonly player?: string;
   readonly shuffle?: boolean;
+  readonly next?: boolean;
+  readonly queue?: boolean;
+  readonly liked?: boolean;
   readonly album?: readonly string[];
   readonly artist?: readonly string[];
   readonly playlist?: readonly string[];
 }
 
-export async function play(words: readonly string[], { playlist, ...options }: PlayOptions): Promise<void> {
-  if (!playlist) return playSongs(words, options);
+export async function play(words: readonly string[], options: PlayOptions): Promise<void> {
+  if (!checkPlayOptions(words, options)) return playWithoutSongs(options);
 
-  const conflict = (['album', 'artist', 'output', 'file'] as const).find((name) => options[name] !== undefined);
-  if (conflict) throw new PeerError('BAD_USAGE', `--playlist can't be combined with --${conflict}`);
-  if (words.length > 0) throw new PeerError('BAD_USAGE', "--playlist can't be combined with search terms or IDs");
-  return playPlaylist(playlist, options);
+  const place = options.next ? 'next' : options.queue ? 'queue' : undefined;
+  return options.playlist ? playPlaylist(options.playlist, { ...options, place }) : playSongs(words, options, place);
+}
+
+/** Shuffles the library, or else moves the person's playback to a device. */
+async function playWithoutSongs({ on, yes, shuffle, player, ...options }: PlayOptions): Promise<void> {
+  const profile = profileOf(options);
+  const client = await Client.any(dataFolder(options));
+  if (shuffle) await hintAtNewProfile(client, options);
+  if (!on) return listenToLibrary(client, { profile, player });
+  return (shuffle ? shuffleLibraryOn : takeTo)(client, { on: on.join(' '), profile, yes });
 }
 
 async function playSongs(
   words: readonly string[],
-  { output, shuffle = false, album, artist, on, yes, ...options }: PlayOptions,
+  { output, shuffle = false, album, artist, liked, on, yes, ...options }: PlayOptions,
+  place: AddedPlace | undefined,
 ): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const device = on?.join(' ');
-  if (device !== undefined) {
-    if (output ?? options.file ?? options.player)
-      throw new PeerError('BAD_USAGE', "--on can't be combined with --output, --file or --player");
-    if (words.length === 0 && !album && !artist) return takeTo(client, { on: device, profile, yes });
-  }
   const names = { album: album?.join(' '), artist: artist?.join(' ') };
-  const { songs, source } = await selectSongs(
-    client,
-    { words, ...names, all: shuffle && output === undefined },
-    'read',
-  );
+  const { songs, source } = liked
+    ? await selectLiked(client, profile)
+    : await selectSongs(client, { words, ...names, all: shuffle && output === undefined }, 'read');
   const [first, another] = songs;
   if (!first) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (another && (output ?? options.file) !== undefined) {
@@ -58,6 +65,7 @@ async function playSongs(
     throw new PeerError('BAD_USAGE', `${what} works with only one song, but ${songs.length} were selected`);
   }
   if (output === undefined) await hintAtNewProfile(client, options);
+  if (place) return addToQueue(client, songs, { place, on: device, profile, shuffle, source });
   if (device !== undefined) return playOn(client, songs, { on: device, profile, yes, shuffle, source });
   if (output !== undefined) return write(client, first, output, options.file);
   return listen(client, songs, { profile, shuffle, source, player: options.player, file: options.file });

@@ -141,6 +141,7 @@ async function playRadio(
 
   try {
     await playSongs(client, songs(), {
+      profile,
       player,
       recorder: {
         tell: (song, state) => recorder.tell(song, state),

@@ -49,6 +49,55 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
     t.match(await attempt('play', ...other, '--playlist', 'trip'), { code: 2, stderr: /--playlist can't be combined/ });
 });
 
+t.test('--next and --queue add to the queue that the person is using', async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt } = house;
+  const titles = async (): Promise<unknown> => (await queueOf(house)).entries?.map(({ song }) => song?.title);
+  const anna = ['--profile', 'Anna'];
+  t.match(await attempt('play', 'beta', '--queue', ...anna), { code: 4, stderr: /Anna has no queue on any/ });
+
+  await run('play', 'alpha', ...ON);
+  t.equal(await run('play', 'beta', '--queue', ...anna), 'Added Nora Feld - Beta to the queue on Kitchen\n');
+  await run('play', 'gamma', '--queue', ...ON);
+  t.equal(await run('play', 'delta', '--next', ...anna), 'Nora Feld - Delta will play next on Kitchen\n');
+  await run('playlist', 'create', 'Trip', ...anna);
+  await run('playlist', 'add', 'Trip', 'epsilon', ...anna);
+  await run('play', '--playlist', 'trip', '--queue', ...anna);
+  t.same(await titles(), ['Alpha', 'Delta', 'Beta', 'Gamma', 'Epsilon']);
+
+  const asBen = await attempt('play', 'beta', '--next', '--on', 'kitchen', '--profile', 'Ben');
+  t.match(asBen, { code: 4, stderr: /Ben has no queue on Kitchen/ });
+  t.has(await queueOf(house), { length: 5, index: 0, playing: true });
+});
+
+t.test('--liked plays Liked Songs, and --shuffle alone the whole library', async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt } = house;
+  t.match(await attempt('play', '--liked', ...ON), { code: 4, stderr: /Anna has no liked songs/ });
+  for (const title of ['beta', 'delta']) await run('like', title, '--profile', 'Anna');
+  await run('play', '--liked', ...ON);
+  t.match(await queueOf(house), { length: 2, song: { title: 'Delta' }, source: { href: '/liked' } });
+
+  await run('play', '--shuffle', ...ON);
+  t.match(await queueOf(house), { playing: true, source: { isLibrary: true } });
+});
+
+t.test('play refuses options that contradict each other', async (t) => {
+  const refusals: readonly [RegExp, ...string[]][] = [
+    [/--next can't be combined with --queue/, 'beta', '--next', '--queue'],
+    [/--queue can't be combined with --player/, 'beta', '--queue', '--player', 'mpv'],
+    [/--liked can't be combined with --album/, '--liked', '--album', 'blue'],
+    [/--liked can't be combined with search terms/, 'beta', '--liked'],
+    [/--on can't be combined with --output/, 'beta', '--output', '-', '--on', 'kitchen'],
+    [/name a song to use with --next/, '--shuffle', '--next'],
+    [/name a song to use with --queue/, '--queue', '--on', 'kitchen'],
+    [/name a song to use with --output/, '--shuffle', '--output', '-'],
+  ];
+  const data = t.testdir();
+  for (const [stderr, ...args] of refusals)
+    t.match(await quickly('play', ...args, '--data', data), { code: 2, stderr });
+});
+
 t.test('a playlist plays whichever apostrophe is typed, but is only deleted by its exact name', async (t) => {
   const house = await commandHouse(t);
   const { run, attempt } = house;

@@ -27,7 +27,7 @@ const SONGS: Readonly<Record<string, { readonly durationMs: number; readonly pla
   dddddddd: { durationMs: 100_000, playsFor: 1.1 },
 };
 
-const songOf = (id: string) => ({ id, title: 'Song', artist: '', codec: 'mp3', machines: 1, ...SONGS[id] });
+const songOf = (id: string) => ({ id, title: 'Song', artist: '', genre: [], codec: 'mp3', machines: 1, ...SONGS[id] });
 
 /** @param refusal what it says instead of recording */
 async function peerOf(t: Test, refusal?: string): Promise<Peer> {

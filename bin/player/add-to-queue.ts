@@ -1,0 +1,59 @@
+// Adds songs to the queue that a person is listening to on a device.
+import type { QueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { shuffle } from '../../lib/music/queue-edits.ts';
+import { ALARM_QUEUE_PREFIX } from '../../lib/playback/alarm-queue.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import type { Client } from '../client.ts';
+import { currentName } from '../options/profile.ts';
+import { printable } from '../output/text.ts';
+import { fetchOnlineDevices, findOnlineDevice, type NamedDevice } from '../resolve/device.ts';
+import { heardSongs } from './listen.ts';
+import { describeSongs } from './play-on.ts';
+import type { Source } from './queue-source.ts';
+
+export type AddedPlace = 'next' | 'queue';
+
+interface AddOptions {
+  readonly place: AddedPlace;
+  /** Name of the device. Default: the one that the person is using. */
+  readonly on: string | undefined;
+  readonly profile: string;
+  readonly shuffle: boolean;
+  readonly source: Source | undefined;
+}
+
+/** The person's queue that is playing, or else their latest one on an online device. @throws PeerError NOT_FOUND */
+async function findQueue(
+  client: Client,
+  { on, profile, place }: AddOptions,
+): Promise<{ readonly queue: QueueJson; readonly device: NamedDevice }> {
+  const name = await currentName(client, profile);
+  const devices = on === undefined ? await fetchOnlineDevices(client) : [await findOnlineDevice(client, on)];
+
+  const own = (await client.api('GET /api/queues')).flatMap((queue) => {
+    const device = devices.find(({ id }) => queue.devices.includes(id));
+    // An alarm's queue is emptied when it stops.
+    const isOwn = comparable(queue.person) === comparable(name) && !queue.id.startsWith(ALARM_QUEUE_PREFIX);
+    return device && isOwn && queue.length > 0 ? { queue, device } : [];
+  });
+  const found = own.find(({ queue }) => queue.playing) ?? own[0];
+  if (found) return found;
+
+  const where = on === undefined ? 'any speaker or web player' : devices[0]?.called;
+  const advice = `to start one, use --on without --${place}`;
+  throw new PeerError('NOT_FOUND', printable(`${name} has no queue on ${where}; ${advice}`));
+}
+
+export async function addToQueue(client: Client, songs: readonly SongJson[], options: AddOptions): Promise<void> {
+  const { place } = options;
+  const { queue, device } = await findQueue(client, options);
+  const heard = await heardSongs(client, songs, options);
+  const ids = (options.shuffle ? shuffle(heard) : heard).map(({ id }) => id);
+  await client.api('POST /api/queues/:person/:id', { params: queue, body: { insert: { songs: ids, place } } });
+
+  const what = describeSongs(heard);
+  const line = place === 'next' ? `${what} will play next` : `Added ${what} to the queue`;
+  process.stdout.write(`${printable(`${line} on ${device.called}`)}\n`);
+}

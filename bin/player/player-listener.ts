@@ -1,0 +1,10 @@
+// What a player reports while it runs. Only mpv and ffplay report positions, and only mpv can pause.
+import type { Progress } from '../../lib/music/play-time.ts';
+import type { Millis } from '../../lib/time.ts';
+
+export interface PlayerListener extends Progress {
+  isAt?(positionMs: Millis): void;
+  paused?(): void;
+  /** @returns false to make the player quit */
+  resumed?(): Promise<boolean>;
+}

@@ -154,3 +154,20 @@ void tap.test('a mix is marked as downloaded once it is stored, and shuffles off
   await phone.page.locator('main:has(.basis) .song').first().waitFor();
   t.strictSame(phone.errors, []);
 });
+
+void tap.test('a song that is hidden while its mix is open stays out of Save as playlist', withChromium, async (t) => {
+  const house = await startLibrary(t);
+  const path = house.pathOf('/mixes/:id');
+  const before = await house.api('playlists');
+  const { suggestions, mix } = await house.api(path.slice(1));
+  const phone = await Phone.start(t, house);
+  await phone.go(path);
+  await phone.page.locator('main:has(.basis) .song').first().waitFor();
+
+  await house.api('hidden', { songs: [suggestions[0].song.id], hidden: true });
+  await phone.page.locator('main .song.away').waitFor();
+  await phone.tap(labels.mixes.keep);
+  await phone.page.locator('.toast').waitFor();
+  const saved = (await house.api('playlists')).find(({ id }: any) => !before.some((one: any) => one.id === id));
+  t.equal(saved.songs, mix.songs - 1);
+});

@@ -31,6 +31,11 @@ export class Scheduler {
     return this.#happened;
   }
 
+  /** Nothing happens before this time. */
+  get nextAt(): Millis {
+    return this.#heap[0]?.at ?? Infinity;
+  }
+
   after(ms: Millis, run: () => void): Happening {
     return this.at(this.#now + ms, run);
   }

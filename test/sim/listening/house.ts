@@ -1,0 +1,170 @@
+// The house of one story: two computers, a speaker, two browsers, and the oracle that watches them.
+import { messageOf } from '../../../lib/errors.ts';
+import { integerBetween, type Random } from '../../../lib/random.ts';
+import type { Millis } from '../../../lib/time.ts';
+import { progressOf, recordingOf } from '../../../peer/library/progress.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { chance, pick } from '../chance.ts';
+import { Browser } from './browser.ts';
+import { Computer } from './computer.ts';
+import { ALL_SONGS, clockText, library, offsetOf, PEOPLE, type Song, songWith, starterOf, WORKS } from './music.ts';
+import { type Device, Oracle } from './oracle.ts';
+import type { LoadPage } from './page.ts';
+import { KitchenSpeaker } from './speaker.ts';
+import type { Time } from './time.ts';
+
+const CLOCK_ERRORS_MS = [-3 * 3_600_000, -600_000, -90_000, 0, 90_000, 600_000, 3 * 3_600_000];
+
+export interface HouseOptions {
+  readonly seed: number;
+  readonly time: Time;
+  readonly loadPage: LoadPage;
+  /** Adds the pages' writes to the story. */
+  readonly isVerbose: boolean;
+}
+
+export class House {
+  readonly time: Time;
+  readonly computers: readonly Computer[];
+  readonly speaker: KitchenSpeaker;
+  readonly browsers: readonly Browser[];
+  readonly oracle: Oracle;
+  readonly story: string[] = [];
+  fault: string | undefined;
+  isSplit = false;
+
+  constructor({ seed, time, loadPage, isVerbose }: HouseOptions) {
+    const random = chance(seed, 'house');
+    const areClocksRight = random() < 0.7;
+    const delays = chance(seed, 'replication');
+    const onError = (error: unknown): void => this.fail((error as Error).stack ?? messageOf(error));
+    this.time = time;
+
+    this.computers = ['computer A', 'computer B'].map((name) => {
+      const computer: Computer = new Computer({
+        name,
+        time,
+        clockErrorMs: areClocksRight ? 0 : this.#clockError(random, name),
+        others: () => (computer.isUp ? this.#linked.filter((one) => one !== computer) : []),
+        delayMs: () => integerBetween(delays, 1, 30) * 20,
+        onError,
+      });
+      return computer;
+    });
+    this.speaker = new KitchenSpeaker(this.computers[0] as Computer);
+
+    this.browsers = (['Anna', random() < 0.7 ? 'Anna' : 'Ben'] as const).map((person, i) => {
+      const name = `${person}'s ${i === 0 ? 'phone' : 'laptop'}`;
+      return new Browser({
+        name,
+        person,
+        time,
+        clockErrorMs: random() < 0.7 ? 0 : this.#clockError(random, name),
+        computers: random() < 0.5 ? this.computers : this.computers.toReversed(),
+        loadPage,
+        onRequest: (computer, { url, body }) => {
+          if (isVerbose && body) this.note(`    ${name} to ${computer.name}: ${url.pathname} ${JSON.stringify(body)}`);
+        },
+        onError,
+      });
+    });
+
+    const shownAfter = this.#shownAfter.bind(this);
+    this.oracle = new Oracle({ time, areClocksRight, shownAfter, note: this.note, fail: this.fail });
+  }
+
+  readonly note = (line: string): void => {
+    if (this.fault === undefined) this.story.push(`${clockText(this.time.now).padStart(5)}  ${line}`);
+  };
+
+  readonly fail = (fault: string): void => {
+    this.fault ??= fault;
+  };
+
+  #clockError(random: Random, name: string): Millis {
+    const ms = pick(random, CLOCK_ERRORS_MS);
+    if (ms !== 0) this.note(`the clock of ${name} is ${Math.abs(ms) / 60_000} min ${ms < 0 ? 'behind' : 'ahead'}`);
+    return ms;
+  }
+
+  get #linked(): readonly Computer[] {
+    return this.isSplit ? [] : this.computers.filter(({ isUp }) => isUp);
+  }
+
+  reachesSpeaker(computer: Computer | undefined): boolean {
+    const own = this.speaker.computer;
+    return computer?.isUp === true && (computer === own || (own.isUp && !this.isSplit));
+  }
+
+  start(computer: Computer): void {
+    computer.start();
+    if (computer === this.speaker.computer) this.speaker.start(this.oracle.earsAt(this.speaker), this.fail);
+    this.#relink();
+  }
+
+  crash(computer: Computer): void {
+    computer.crash();
+    if (computer === this.speaker.computer) this.speaker.crash();
+    this.#relink();
+  }
+
+  setSplit(isSplit: boolean): void {
+    this.isSplit = isSplit;
+    this.#relink();
+  }
+
+  #relink(): void {
+    for (const computer of this.computers) {
+      computer.replicate();
+      computer.emit('members');
+    }
+  }
+
+  open(browser: Browser): void {
+    browser.open(this.oracle.earsAt(browser)).catch((error: Error) => this.fail(error.stack ?? ''));
+  }
+
+  /** Brings the oracle up to date, and checks where each computer would continue each work. */
+  async check(): Promise<void> {
+    this.oracle.catchUp(this.#linked, this.browsers);
+
+    for (const computer of this.computers.filter(({ isUp }) => isUp)) {
+      const stores = { people: await computer.people((people) => people), library };
+      for (const person of PEOPLE) {
+        const progress = progressOf(profileNamed(person).profile, stores);
+        for (const work of WORKS) {
+          const place = progress.continuationOf(recordingOf(work.files[0]?.id, library)!);
+          const offsetMs = place ? offsetOf(songWith(place.recording.id), place.positionMs) : 0;
+          this.oracle.checkPlace(computer, person, work, offsetMs);
+        }
+      }
+    }
+  }
+
+  /** Call this once every device has sent what it played. */
+  async checkPlays(): Promise<void> {
+    for (const person of PEOPLE) {
+      const counts = await this.speaker.computer.people(({ plays }) => plays.of(profileNamed(person).profile));
+      for (const song of ALL_SONGS.filter(starterOf)) {
+        const times = counts.find((one) => one.song === song.id)?.times ?? 0;
+        const isStarter = starterOf(song) === person;
+        const heard = isStarter ? (this.oracle.heardWhole.get(song) ?? 0) : 0;
+
+        this.oracle.checks.plays += heard;
+        if (isStarter ? times < heard : times > 0)
+          this.fail(`${person} has ${times} plays of ${song.title}, but started ${heard} that were heard to the end`);
+      }
+    }
+  }
+
+  #shownAfter(device: Device, song: Song): Song | null | undefined {
+    const showsSpeaker = ({ web, computer }: Browser): boolean =>
+      this.reachesSpeaker(computer) && web.isPlaying.value && web.activeDevices.value.includes(this.speaker.id);
+    const { web } = this.browsers.find((one) => (device === this.speaker ? showsSpeaker(one) : one === device)) ?? {};
+    if (web?.current.value?.id !== song.id) return undefined;
+
+    const { later, repeated } = web.upcomingEntries.value;
+    const [next] = web.repeat.value === 'one' ? repeated : [...later, ...repeated];
+    return next ? songWith(next.song.id) : null;
+  }
+}

@@ -1,0 +1,238 @@
+// Listens to every device, and checks the three invariants:
+// 1. A book continues where that person heard it last (places.ts).
+// 2. What plays is what the queue showed, and never a song that its owner has hidden.
+// 3. A play counts for the person who started it.
+import type { Millis } from '../../../lib/time.ts';
+import { clockText, offsetOf, type Person, type Song, starterOf, type Work, workOf } from './music.ts';
+import { type Knowledge, Places, type Range, type Stretch } from './places.ts';
+import { type Ears, type Ending, ENDING_MS, type Sound } from './sound.ts';
+import type { Time } from './time.ts';
+
+/** A device may start at a stale place for this long, until a computer has corrected it. */
+const MOMENT_MS: Millis = 2_000;
+/** The most that is heard twice after a crash: the minute between two reports, and the time that a report takes. */
+const REPEATED_MS: Millis = 63_000;
+/** The time in which news reaches everyone who is connected. */
+const NEWS_MS: Millis = 5_000;
+
+/** A computer, a browser or a speaker. */
+export interface Knower {
+  readonly name: string;
+  /** The computer that decides for it now; undefined for a browser that is closed or away. */
+  readonly computer: Knower | undefined;
+}
+
+export interface Device extends Knower {
+  readonly person: Person;
+  readonly sound: Sound | undefined;
+}
+
+/** Sound that hasn't stopped yet. */
+interface Run {
+  readonly person: Person;
+  readonly song: Song;
+  /** The offset in its work at the time `at`. */
+  readonly offsetMs: Millis;
+  readonly at: Millis;
+  /** The time since which the device has been playing the work without a jump. */
+  readonly since: Millis;
+  readonly startMs: Millis;
+  isChecked: boolean;
+}
+
+interface Hiding {
+  readonly song: Song;
+  readonly savedAt: Millis;
+}
+
+export interface OracleOptions {
+  readonly time: Time;
+  readonly areClocksRight: boolean;
+  /** The song that a page shows as the next on this device: null for none, and undefined if no page shows its queue. */
+  readonly shownAfter: (device: Device, song: Song) => Song | null | undefined;
+  readonly note: (line: string) => void;
+  readonly fail: (fault: string) => void;
+}
+
+export class Oracle {
+  readonly places: Places;
+  /** How often each song was heard from its start to its end. */
+  readonly heardWhole = new Map<Song, number>();
+  /** How often each invariant was put to the test. */
+  readonly checks = { places: 0, queues: 0, hidden: 0, plays: 0 };
+  readonly #options: OracleOptions;
+  readonly #runs = new Map<Device, Run>();
+  readonly #ended = new Map<Device, Run>();
+  readonly #known = new Map<Knower, Set<object>>();
+  /** The facts that are on their way from a device to a computer. */
+  readonly #unsent = new Map<Knower, Set<Hiding | Stretch>>();
+  readonly #hidings: Hiding[] = [];
+  #disturbedAt: Millis = 0;
+
+  constructor(options: OracleOptions) {
+    this.#options = options;
+    this.places = new Places(options);
+  }
+
+  get #now(): Millis {
+    return this.#options.time.now;
+  }
+
+  knownTo(knower: Knower): Set<object> {
+    const known = this.#known.get(knower) ?? new Set();
+    this.#known.set(knower, known);
+    return known;
+  }
+
+  earsAt(device: Device): Ears {
+    return {
+      onStart: (song, positionMs) => this.#onStart(device, song, positionMs),
+      onStop: (ending) => this.#onStop(device, ending),
+      onEnding: (song) => this.#watchNextSong(device, song),
+    };
+  }
+
+  /** Call this before anything happens. It notes what has been heard so far, and passes on the news.
+   *  @param linked the computers that have been exchanging their data */
+  catchUp(linked: readonly Knower[], devices: readonly Knower[]): void {
+    this.#disturbedAt = this.#now;
+    for (const [device, run] of this.#runs) {
+      this.#noteHeard(device, run, 'cut');
+      this.#runs.set(device, { ...run, offsetMs: this.#offsetIn(run), at: this.#now });
+    }
+
+    for (const [knower, facts] of this.#unsent) {
+      for (const fact of facts) {
+        if (!knower.computer || fact.savedAt > this.#now - NEWS_MS) continue;
+        this.knownTo(knower.computer).add(fact);
+        facts.delete(fact);
+      }
+    }
+
+    const shared = linked.flatMap((computer) => [...this.knownTo(computer)]);
+    for (const computer of linked) this.#known.set(computer, new Set(shared));
+    // A page that is connected replaces what it knew.
+    for (const device of devices) if (device.computer) this.#known.set(device, new Set(this.knownTo(device.computer)));
+  }
+
+  /** The person has gone to one of these places on purpose. */
+  chose(device: Knower, person: Person, work: Work, ranges: readonly Range[]): void {
+    const at = this.#now + MOMENT_MS / 2;
+    for (const range of ranges)
+      this.#add(device, { ...range, person, work, endAt: at, savedAt: at, isChoice: true });
+  }
+
+  hid(computer: Knower, song: Song): void {
+    const hiding = { song, savedAt: this.#now };
+    this.#hidings.push(hiding);
+    this.#send(computer, hiding);
+  }
+
+  /** Whether the person is hearing this work on any device. */
+  isHearing(person: Person, work: Work): boolean {
+    return [...this.#runs.values()].some((run) => run.person === person && workOf(run.song) === work);
+  }
+
+  /** Checks the place that a computer has saved, or that a device has started at. */
+  checkPlace(knower: Knower, person: Person, work: Work, offsetMs: Millis): void {
+    const fault = this.places.faultOf({ person, work, known: this.knownTo(knower.computer ?? knower) }, offsetMs);
+    if (fault) this.#options.fail(`${person} continues on ${knower.name} ${fault}`);
+  }
+
+  #send(knower: Knower, fact: Hiding | Stretch): void {
+    this.#unsent.set(knower, (this.#unsent.get(knower) ?? new Set()).add(fact));
+  }
+
+  #add(device: Knower, fields: Omit<Stretch, 'device' | 'knew'>): void {
+    const { computer } = device;
+    // A late place is refused if a wrong clock has stamped an earlier one ahead of it, so it needn't beat any.
+    const knew = new Set(computer ? [...this.knownTo(computer), ...(this.#unsent.get(device) ?? [])] : []);
+    const stretch = { ...fields, device: device.name, knew: knew as Knowledge };
+    if (computer) knew.add(stretch);
+
+    this.places.all.push(stretch);
+    this.#send(device, stretch);
+    if (!computer) this.knownTo(device).add(stretch);
+  }
+
+  #offsetIn({ offsetMs, at }: Run): Millis {
+    return offsetMs + this.#now - at;
+  }
+
+  #onStart(device: Device, song: Song, positionMs: Millis): void {
+    const { person } = device;
+    const offsetMs = offsetOf(song, positionMs);
+    const before = this.#ended.get(device);
+    const isSame = before?.person === person && (workOf(before.song) ?? before.song) === (workOf(song) ?? song);
+    const goesOn = isSame && before.at === this.#now && Math.abs(before.offsetMs - offsetMs) <= MOMENT_MS;
+
+    const start = goesOn ? before : { since: this.#now, startMs: offsetMs, isChecked: false };
+    this.#runs.set(device, { ...start, person, song, offsetMs, at: this.#now });
+  }
+
+  #onStop(device: Device, ending: Ending): void {
+    const run = this.#runs.get(device);
+    if (!run) return;
+
+    this.#noteHeard(device, run, ending);
+    this.#runs.delete(device);
+    this.#ended.set(device, { ...run, offsetMs: this.#offsetIn(run), at: this.#now });
+
+    const isWhole = ending === 'over' && run.startMs < MOMENT_MS && starterOf(run.song);
+    if (isWhole) this.heardWhole.set(run.song, (this.heardWhole.get(run.song) ?? 0) + 1);
+  }
+
+  #noteHeard(device: Device, run: Run, ending: Ending): void {
+    const { person, song, since } = run;
+    const work = workOf(song);
+    const now = this.#now;
+    const isMoment = now - since < MOMENT_MS;
+    if (!run.isChecked && !isMoment) this.#checkStart(device, run);
+    if (!work) return;
+
+    // Hearing a work in two places at once may go either way.
+    const unsavedSince = Math.max(since + MOMENT_MS, now - REPEATED_MS);
+    const isShared =
+      this.places.of(person, work).some((one) => one.device !== device.name && one.endAt > unsavedSince) ||
+      [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
+    const savedAt = isMoment ? -Infinity : ending === 'cut' || isShared ? unsavedSince : now;
+
+    const range = { fromMs: run.offsetMs, toMs: this.#offsetIn(run) };
+    if (!isMoment || ending !== 'stopped') this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false });
+  }
+
+  #checkStart(device: Device, run: Run): void {
+    const { person, song, startMs, since } = run;
+    const work = workOf(song);
+    run.isChecked = true;
+    this.#options.note(
+      `  since ${clockText(since)}, ${device.name} plays ${work?.name ?? song.title} from ${clockText(startMs)} for ${person}`,
+    );
+    if (!work) return;
+
+    this.checks.places += 1;
+    this.checkPlace(device, person, work, startMs);
+  }
+
+  /** Compares what follows a song with what was shown, unless something has happened in between. */
+  #watchNextSong(device: Device, song: Song): void {
+    const { time, shownAfter, fail } = this.#options;
+    const disturbedAt = this.#disturbedAt;
+    if (this.#now - disturbedAt < 2 * NEWS_MS) return;
+
+    const shown = shownAfter(device, song);
+    const known = this.knownTo(device.computer ?? device);
+    const hidden = this.#hidings.filter((one) => known.has(one) && one.song !== song).map((one) => one.song);
+    time.after(ENDING_MS + MOMENT_MS, () => {
+      if (this.#disturbedAt !== disturbedAt) return;
+
+      const next = (device.sound?.isPlaying && device.sound.song) || null;
+      const played = `after ${song.title}, ${device.name} plays ${next?.title ?? 'nothing'}`;
+      if (shown !== undefined) this.checks.queues += 1;
+      if (shown !== undefined && shown !== next) fail(`${played}, but the queue showed ${shown?.title ?? 'nothing'}`);
+
+      if (hidden.some((one) => starterOf(one) === starterOf(song))) this.checks.hidden += 1;
+      if (next && hidden.includes(next)) fail(`${played}, which is hidden`);
+    });
+  }
+}

@@ -1,0 +1,91 @@
+// The oracle for "a book continues where that person heard it last". It knows what was really heard and chosen, and
+// which devices and computers can have learnt of it. It shares no code with the product.
+import type { Millis } from '../../../lib/time.ts';
+import { clockText, lengthOf, type Person, type Work } from './music.ts';
+
+/** Covers the time that requests take. */
+const TOLERANCE_MS: Millis = 3_000;
+/** Hearing less than this of a work is a false start, which needn't be saved. */
+const FALSE_START_MS: Millis = 10_000;
+/** Moving on during this share of a file's end, up to 30 s, finishes the file. */
+const CREDITS = { share: 0.05, ms: 30_000 };
+
+/** A part of a work, by offsets from its start. */
+export interface Range {
+  readonly fromMs: Millis;
+  readonly toMs: Millis;
+}
+
+/** Something that a person heard without a break, or a place that they chose. */
+export interface Stretch extends Range {
+  readonly person: Person;
+  readonly work: Work;
+  readonly device: string;
+  readonly endAt: Millis;
+  /** Whoever knows of this stretch must not continue at anything that was heard before this time. */
+  readonly savedAt: Millis;
+  /** True for a choice, all of whose range stays possible. */
+  readonly isChoice: boolean;
+  /** The stretches that it has to beat even if clocks are wrong. */
+  readonly knew: Knowledge;
+}
+
+/** The stretches and other facts that a device or computer has learnt of. */
+export type Knowledge = ReadonlySet<object>;
+
+export interface Question {
+  readonly person: Person;
+  readonly work: Work;
+  readonly known: Knowledge;
+}
+
+export class Places {
+  readonly #areClocksRight: boolean;
+  readonly all: Stretch[] = [];
+
+  constructor({ areClocksRight }: { readonly areClocksRight: boolean }) {
+    this.#areClocksRight = areClocksRight;
+  }
+
+  of(person: Person, work: Work): Stretch[] {
+    return this.all.filter((one) => one.person === person && one.work === work);
+  }
+
+  /** The places at which someone with this knowledge may continue: the last one that they know of, and any later. */
+  allowed({ person, work, known }: Question): Range[] {
+    const stretches = this.of(person, work);
+    const knownOnes = stretches.filter((one) => known.has(one));
+
+    const ranges = stretches.flatMap((stretch): Range[] => {
+      const beating = knownOnes.filter((one) => this.#areClocksRight || one.knew.has(stretch));
+      const spareMs = stretch.endAt - Math.max(...beating.map(({ savedAt }) => savedAt));
+      if (spareMs < 0) return [];
+
+      const { fromMs, toMs, isChoice } = stretch;
+      return [{ fromMs: isChoice ? fromMs : Math.max(fromMs, toMs - spareMs), toMs }];
+    });
+    const isBegun = knownOnes.some((one) => this.#areClocksRight || one.knew.has(one));
+    return isBegun ? ranges : [{ fromMs: 0, toMs: 0 }, ...ranges];
+  }
+
+  /** @returns what is wrong with continuing at this offset, if anything */
+  faultOf(question: Question, offsetMs: Millis): string | undefined {
+    const { work } = question;
+    const ranges = this.allowed(question);
+    if (ranges.some((range) => includes(range, offsetMs, work))) return undefined;
+
+    const expected = ranges.map(({ fromMs, toMs }) => [...new Set([fromMs, toMs].map(clockText))].join(' to '));
+    return `at ${clockText(offsetMs)} of ${work.name}, instead of ${[...new Set(expected)].join(' or ')}`;
+  }
+}
+
+function includes({ fromMs, toMs }: Range, offsetMs: Millis, work: Work): boolean {
+  if (offsetMs >= fromMs - TOLERANCE_MS && offsetMs <= toMs + TOLERANCE_MS) return true;
+  if (offsetMs <= TOLERANCE_MS && fromMs <= FALSE_START_MS + TOLERANCE_MS) return true;
+
+  // After the credits comes the next file, and a finished work starts over.
+  const fileMs = lengthOf(work) / work.files.length;
+  const fileEndMs = Math.max(1, Math.ceil(toMs / fileMs)) * fileMs;
+  const isInCredits = fileEndMs - toMs <= Math.min(CREDITS.ms, fileMs * CREDITS.share) + TOLERANCE_MS;
+  return isInCredits && Math.abs(offsetMs - (fileEndMs % lengthOf(work))) <= TOLERANCE_MS;
+}

@@ -1,0 +1,81 @@
+// Plays the story of one seed: random actions with pauses between them, until everything is connected again.
+import { integerBetween, type Random } from '../../../lib/random.ts';
+import type { Millis } from '../../../lib/time.ts';
+import { chance, pick } from '../chance.ts';
+import { type Action, ACTIONS, type Scene } from './actions.ts';
+import { House } from './house.ts';
+import { PEOPLE } from './music.ts';
+import type { Oracle } from './oracle.ts';
+import type { LoadPage } from './page.ts';
+import { inVirtualTime, Time } from './time.ts';
+
+const ACTIONS_PER_STORY = 20;
+/** Long enough for a page to notice a failure, and to find another computer. */
+const SETTLE_MS: Millis = 15_000;
+
+export interface Outcome {
+  readonly seed: number;
+  readonly story: readonly string[];
+  /** The first broken invariant. */
+  readonly fault: string | undefined;
+  readonly checks: Oracle['checks'];
+}
+
+function someAction(scene: Scene): Action | undefined {
+  const possible = ACTIONS.filter(({ isPossible }) => isPossible(scene));
+  let left = scene.random() * possible.reduce((sum, { weight }) => sum + weight, 0);
+  return possible.find(({ weight }) => (left -= weight) < 0);
+}
+
+async function live(house: House, random: Random): Promise<void> {
+  const { time, computers, browsers } = house;
+  const marks: Scene['marks'] = new Map();
+  for (const computer of computers) house.start(computer);
+  for (const browser of browsers) house.open(browser);
+  await time.pass(SETTLE_MS);
+
+  for (let step = 0; step < ACTIONS_PER_STORY; step += 1) {
+    await house.check();
+    if (house.fault) return;
+
+    const cast = { browser: pick(random, browsers), computer: pick(random, computers), appUser: pick(random, PEOPLE) };
+    const scene = { house, random, marks, ...cast };
+    await someAction(scene)?.run(scene);
+    await time.pass(SETTLE_MS + 1_000 * integerBetween(random, 0, random() < 0.25 ? 100 : 15));
+  }
+}
+
+async function reconnect(house: House): Promise<void> {
+  const { time, computers, browsers } = house;
+  await house.check();
+  house.note('everything is switched on and connected');
+  house.setSplit(false);
+  for (const computer of computers) if (!computer.isUp) house.start(computer);
+  for (const browser of browsers) {
+    browser.setOnline(true);
+    if (!browser.web) house.open(browser);
+  }
+
+  await time.pass(SETTLE_MS);
+  await house.check();
+  await house.checkPlays();
+}
+
+export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false } = {}): Promise<Outcome> {
+  const time = new Time();
+  return inVirtualTime(time, chance(seed, 'product'), async () => {
+    const house = new House({ seed, time, loadPage, isVerbose });
+    try {
+      await live(house, chance(seed, 'story'));
+      if (!house.fault) await reconnect(house);
+      return { seed, story: [...house.story], fault: house.fault, checks: house.oracle.checks };
+    } finally {
+      for (const browser of house.browsers) browser.close({ isCrash: true });
+      for (const computer of house.computers) if (computer.isUp) house.crash(computer);
+      await time.pass(0);
+    }
+  });
+}
+
+export const describeFailure = ({ seed, story, fault }: Outcome): string =>
+  [`Seed ${seed}: ${fault}`, ...story, `To replay it, run: npm run listening -- ${seed} --verbose`].join('\n');

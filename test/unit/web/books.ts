@@ -188,6 +188,15 @@ for (const [how, start] of Object.entries({
   });
 }
 
+t.test('Pause saves the exact place, also if another report follows at once', async (t) => {
+  const { web, stored } = await playing(t, BOOK, { seconds: 100 });
+  await pass(20_000);
+  web.toggle();
+  web.reportPosition();
+  await pass();
+  t.match(await stored(), { playing: false, positionMs: 121_000 });
+});
+
 t.test('the next episode continues where it was left', async (t) => {
   const { web, place, stored } = await playing(t, EPISODES, { at: 1, seconds: 481 });
   web.playSongs(EPISODES, { at: 0, seconds: 3_590 });

@@ -21,6 +21,7 @@ import {
   isPlaying,
   reportPosition,
   moveInQueue,
+  noteHeard,
   queue,
   queueSync,
   quietly,
@@ -273,7 +274,8 @@ export async function playWhenLoaded(request: Promise<PlayRequest>): Promise<voi
 export function toggle(): void {
   if (current.value === undefined) return;
   if (isPlaying.value) {
-    engine.pause();
+    quietly(() => engine.pause());
+    noteHeard();
     return reportPosition({ isToggle: true });
   }
 

@@ -80,7 +80,8 @@ function halfHeardWork(scene: Scene): Work | undefined {
 /** The last thing that the person did to a work, if that was Mark as finished and this page knows of it. */
 function lastMark({ house: { oracle }, browser, marks }: Scene) {
   return oracle.places.all.find(
-    (one) => marks.has(one) && oracle.knownTo(browser).has(one) && oracle.places.of(browser.person, one.work).at(-1) === one,
+    (one) =>
+      marks.has(one) && oracle.knownTo(browser).has(one) && oracle.places.of(browser.person, one.work).at(-1) === one,
   );
 }
 
@@ -171,7 +172,11 @@ const IN_BROWSER: Record<string, Action> = {
       const { house, browser, random } = scene;
       const own = house.browsers.filter(({ person }) => person === browser.person);
       const listed = [house.speaker, ...own].filter(({ id }) => browser.web.onlineDevices.value?.includes(id));
-      const target = pick(random, listed.filter(({ id }) => !browser.web.activeDevices.value.includes(id))) ?? browser;
+      const target =
+        pick(
+          random,
+          listed.filter(({ id }) => !browser.web.activeDevices.value.includes(id)),
+        ) ?? browser;
       say(scene, `moves the music to ${target.name}`);
       browser.web.transferPlayback([target.id]);
     },

@@ -34,6 +34,7 @@ export class Browser {
   readonly person: Person;
   readonly #options: BrowserOptions;
   readonly #storage = new MemoryStorage();
+  readonly #usedAt = new Map<Computer, Millis>();
   #page: Page | undefined;
   #isOnline = true;
 
@@ -65,6 +66,10 @@ export class Browser {
     return this.#page?.sounds.find(({ isPlaying }) => isPlaying);
   }
 
+  computersSince(at: Millis): Computer[] {
+    return [...this.#usedAt].flatMap(([computer, usedAt]) => (usedAt >= at ? computer : []));
+  }
+
   setOnline(isOnline: boolean): void {
     this.#isOnline = isOnline;
     this.#page?.window.dispatchEvent(new Event(isOnline ? 'online' : 'offline'));
@@ -74,7 +79,15 @@ export class Browser {
   async open(ears: Ears): Promise<void> {
     const { time, computers, loadPage } = this.#options;
     const timers = new Timers(time);
-    const connection = new Connection({ ...this.#options, timers, isOnline: () => this.#isOnline });
+    const connection = new Connection({
+      ...this.#options,
+      timers,
+      isOnline: () => this.#isOnline,
+      onRequest: (computer, request) => {
+        this.#usedAt.set(computer, time.now);
+        this.#options.onRequest(computer, request);
+      },
+    });
     const parts = { window: new EventTarget(), timers, connection, sounds: [] as Sound[] };
 
     const SimulatedBackend = backendFor({ timers, now: () => time.now, ears }, parts.sounds);

@@ -102,7 +102,9 @@ export class Connection {
     }
 
     const keepAlive = timers.setInterval(() => send('\n'), KEEP_ALIVE_MS);
-    const unsubscribe = computer.onEvent(({ kind, ...data }) => send(`event: ${kind}\ndata: ${JSON.stringify(data)}\n`));
+    const unsubscribe = computer.onEvent(({ kind, ...data }) =>
+      send(`event: ${kind}\ndata: ${JSON.stringify(data)}\n`),
+    );
     const id = query.get('device') as DeviceId;
     const disconnect = computer.connect({ id, type: 'phone', person: query.get('profile') ?? '', isHere: false });
 

@@ -20,6 +20,8 @@ export interface Knower {
   readonly name: string;
   /** The computer that decides for it now; undefined for a browser that is closed or away. */
   readonly computer: Knower | undefined;
+  /** The computers that a browser has sent requests to since then. */
+  computersSince?(at: Millis): readonly Knower[];
 }
 
 export interface Device extends Knower {
@@ -104,6 +106,10 @@ export class Oracle {
     for (const [knower, facts] of this.#unsent) {
       for (const fact of facts) {
         if (!knower.computer || fact.savedAt > this.#now - NEWS_MS) continue;
+        // After a failover, it may be on either computer until they meet.
+        const used = knower.computersSince?.(fact.savedAt - NEWS_MS) ?? [];
+        if (linked.length < 2 && used.some((one) => one !== knower.computer)) continue;
+
         this.knownTo(knower.computer).add(fact);
         facts.delete(fact);
       }
@@ -118,8 +124,7 @@ export class Oracle {
   /** The person has gone to one of these places on purpose. */
   chose(device: Knower, person: Person, work: Work, ranges: readonly Range[]): void {
     const at = this.#now + MOMENT_MS / 2;
-    for (const range of ranges)
-      this.#add(device, { ...range, person, work, endAt: at, savedAt: at, isChoice: true });
+    for (const range of ranges) this.#add(device, { ...range, person, work, endAt: at, savedAt: at, isChoice: true });
   }
 
   hid(computer: Knower, song: Song): void {
@@ -198,7 +203,8 @@ export class Oracle {
     const savedAt = isMoment ? -Infinity : ending === 'cut' || isShared ? unsavedSince : now;
 
     const range = { fromMs: run.offsetMs, toMs: this.#offsetIn(run) };
-    if (!isMoment || ending !== 'stopped') this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false });
+    if (!isMoment || ending !== 'stopped')
+      this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false });
   }
 
   #checkStart(device: Device, run: Run): void {

@@ -39,7 +39,9 @@ export async function respond(computer: Computer, { method, url, body }: Request
     case 'GET time':
       return { houseMs: computer.houseNow() };
     case 'GET queues':
-      return first ? queuePage(computer, first, second, url.searchParams) : toQueuesJson(computer, await remote.queues());
+      return first
+        ? queuePage(computer, first, second, url.searchParams)
+        : toQueuesJson(computer, await remote.queues());
     case 'POST queues':
       return remote.change({ who: profileNamed(first), device: second as DeviceId }, body);
     case 'GET bookmarks':
@@ -53,7 +55,10 @@ export async function respond(computer: Computer, { method, url, body }: Request
     case 'GET hidden':
       return people(({ hidden }) => {
         const ids = ALL_SONGS.map(({ id }) => [id, ...(library.song(id)?.artists.map(({ of }) => of.id) ?? [])]);
-        return { hidden: [], songs: ids.filter((all) => all.some((id) => hidden.has(who.profile, id))).map(([id]) => id) };
+        return {
+          hidden: [],
+          songs: ids.filter((all) => all.some((id) => hidden.has(who.profile, id))).map(([id]) => id),
+        };
       });
     case 'GET devices':
       return first ? { volume: null, lateMs: 0 } : remote.devices();

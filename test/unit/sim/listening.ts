@@ -1,0 +1,20 @@
+// The quick run of the simulation of listening. `npm run listening` plays any range of seeds.
+import t from 'tap';
+import { isLong } from '../../fixtures/effort.ts';
+import { bundlePage } from '../../sim/listening/page.ts';
+import { describeFailure, playStory } from '../../sim/listening/story.ts';
+
+const SEEDS = Array.from({ length: isLong ? 300 : 10 }, (_, i) => 11 + i);
+
+t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
+  const loadPage = await bundlePage();
+  const outcomes = [];
+  for (const seed of SEEDS) outcomes.push(await playStory(seed, loadPage));
+
+  t.same(outcomes.filter(({ fault }) => fault).map(describeFailure), []);
+  for (const kind of ['places', 'queues', 'hidden', 'plays'] as const)
+    t.ok(
+      outcomes.some(({ checks }) => checks[kind] > 0),
+      `the stories have checked ${kind}`,
+    );
+});

@@ -7,7 +7,7 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { withAllowed } from './explicit.ts';
 import { isAmong, recordingOf } from './hidden-songs.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
-import { begin, current, playTracker, isPlaying, queue, queueSync } from './now.ts';
+import { begin, moveInQueue, quietly, current, playTracker, isPlaying, queue, queueSync } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
 import { autoplayed, currentOf, type Entry, withUpdate } from './queue.ts';
@@ -30,12 +30,12 @@ function edit(update: Update, added?: readonly SongJson[]): boolean {
     return false;
   }
 
-  queue.value = list;
-  void queueSync.update(update);
   if (isOtherSong) {
+    const seconds = moveInQueue('next', { list });
     playTracker.begin(current.peek(), false);
-    begin(0, { paused: !isPlaying.peek() });
-  }
+    quietly(() => begin(seconds, { paused: !isPlaying.peek() }));
+  } else queue.value = list;
+  void queueSync.update(update);
   return true;
 }
 

@@ -132,7 +132,7 @@ interface BeginOptions extends Pick<PlayOptions, 'isRunning' | 'paused'> {
 }
 
 /** Plays the current song of the queue. */
-export function begin(atSeconds = 0, { keepsGain, ...how }: BeginOptions = {}): void {
+export function begin(atSeconds: number, { keepsGain, ...how }: BeginOptions = {}): void {
   const song = current.value;
   failures = undefined;
   if (song === undefined) return engine.stop();

@@ -9,6 +9,9 @@ const LISTENED_MS: Millis = 15_000;
 /** Replaces `LISTENED_MS` after short jumps, such as the step buttons, which people make on purpose. */
 const LISTENED_AFTER_STEPS_MS: Millis = 3_000;
 
+/** A search ends after this long, even if nothing was heard meanwhile. */
+const SEARCH_MS: Millis = 2 * 60_000;
+
 /** A position in a recording. */
 export interface Spot {
   readonly recording: Recording;
@@ -33,12 +36,14 @@ interface Move extends Spot {
 interface Context {
   /** The jump that led to the place before the move. */
   readonly earlier: Jump | undefined;
+  /** The time since that place was saved. */
+  readonly restedMs: Millis;
   /** The recordings that share the place. */
   readonly parts: readonly Recording[];
 }
 
 /** The jump to store with a new place: this move, the search that it continues, or else the earlier one. */
-export function jumpBetween(before: Spot, after: Move, { earlier, parts }: Context): Jump | undefined {
+export function jumpBetween(before: Spot, after: Move, { earlier, restedMs, parts }: Context): Jump | undefined {
   const landedMs = Math.round(after.positionMs);
   const target = offsetOf(after.recording.id, landedMs, parts) ?? Infinity;
   const distanceFrom = (song: string, positionMs: Millis): Millis => target - (offsetOf(song, positionMs, parts) ?? 0);
@@ -50,7 +55,8 @@ export function jumpBetween(before: Spot, after: Move, { earlier, parts }: Conte
   if (!isFar && !after.isJump) return isSameFile ? earlier : undefined;
 
   const listenedMs = earlier?.isLong ? LISTENED_MS : LISTENED_AFTER_STEPS_MS;
-  const isSearching = earlier !== undefined && Math.abs(before.positionMs - earlier.landedMs) <= listenedMs;
+  const isSearching =
+    earlier !== undefined && restedMs <= SEARCH_MS && Math.abs(before.positionMs - earlier.landedMs) <= listenedMs;
   const { song, positionMs } = isSearching ? earlier : { song: before.recording.id, positionMs: before.positionMs };
   const isLong = Math.abs(distanceFrom(song, positionMs)) > LONG_JUMP_MS;
 

@@ -105,9 +105,11 @@ export class Progress {
       return;
     }
 
-    const earlier = before && openBookmark(this.marksOf(before.recording.id))?.jump;
+    const { jump: earlier, at: earlierAt = 0 } = (before && openBookmark(this.marksOf(before.recording.id))) ?? {};
     const from = before ?? (recording.kind === 'long' ? { recording, positionMs: 0 } : undefined);
-    const jump = from && jumpBetween(from, place, { earlier, parts: this.#sharingPlaceWith(recording) });
+    const parts = this.#sharingPlaceWith(recording);
+    const jump = from && jumpBetween(from, place, { earlier, restedMs: this.#now - earlierAt, parts });
+
     const finishedAt = isFalseStart && isFinished(marks) ? marks.finishedAt : undefined;
     this.#change(recording, { ...marks, finishedAt, bookmark: { positionMs, at, jump } });
     this.#spots.set(bookKeyOf(recording), { recording, positionMs });

@@ -21,7 +21,11 @@ t.test('a phone continues where the book was heard last', { ...withChromium }, a
   await phone.download(house.albumPath(BOOK.name));
 
   const call = async (path: string, body?: object): Promise<any> => {
-    const post = body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const post = body && {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    };
     return (await fetch(new URL(`/api/${path}`, house.peer.httpUrl), post)).json();
   };
   /** The saved place, as its file and its half minute. */
@@ -48,7 +52,8 @@ t.test('a phone continues where the book was heard last', { ...withChromium }, a
     await play(BOOK.name, 'Anchor');
     await pause();
     await phone.page.goto('about:blank');
-    await listenAtHome('Current', 65_000);
+    await listenAtHome('Current', 20_000);
+    await house.api('bookmarks', { places: [{ song: house.songId('Current'), positionMs: 65_000 }] });
 
     // The page hears nothing of the new place until Play has been sent.
     let resolve = (): void => undefined;

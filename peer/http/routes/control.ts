@@ -92,7 +92,8 @@ async function longJumpFrom(core: Core, before: HouseQueue) {
   const parts = await core.people((people) => progressOf(profile, { people, library }).partsOf(recording));
   const positionMs = Math.max(0, Math.round(place.positionMs));
   const reached = { recording: after.recording, positionMs: after.place.positionMs };
-  if (!jumpBetween({ recording, positionMs }, reached, { earlier: undefined, parts })?.isLong) return undefined;
+  if (!jumpBetween({ recording, positionMs }, reached, { earlier: undefined, restedMs: 0, parts })?.isLong)
+    return undefined;
   return { title: library.song(song)?.title ?? '', positionMs, isSameFile: after.recording.id === recording.id };
 }
 

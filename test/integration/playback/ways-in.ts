@@ -1,7 +1,6 @@
 // Starts a half-heard book by every way in to a computer. The web app's own are in test/unit/web/books.ts.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import t from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
@@ -48,7 +47,10 @@ const music = () => update({ songs: [SONG], playing: true, devices: [KITCHEN] })
 
 const WAYS: Record<string, readonly [before: () => Promise<unknown>, start: () => Promise<unknown>]> = {
   'a new list': [music, () => update({ songs: BOOK, playing: true })],
-  'a list that is loaded first': [music, () => update({ songs: BOOK, playing: false }).then(() => update({ playing: true }))],
+  'a list that is loaded first': [
+    music,
+    () => update({ songs: BOOK, playing: false }).then(() => update({ playing: true })),
+  ],
   'resuming a paused queue': [pausedEarlier, () => update({ playing: true })],
   'moving a paused queue to the speaker': [pausedOnPhone, () => update({ playing: true, devices: [KITCHEN] }, PHONE)],
   'the end of the song before it': [songBeforeBook, async () => update({ ended: await currentEntry() })],
@@ -73,7 +75,10 @@ for (const [way, [before, start]] of Object.entries(WAYS)) {
     await start();
 
     const { queue, place, person } = (await queueOnKitchen())!;
-    t.same([person, BOOK.indexOf(queue.songs[place.index]!), queue.positionMs, place.playing], ['Anna', 5, 200_000, true]);
+    t.same(
+      [person, BOOK.indexOf(queue.songs[place.index]!), queue.positionMs, place.playing],
+      ['Anna', 5, 200_000, true],
+    );
   });
 }
 
@@ -90,11 +95,28 @@ const GATES: readonly [call: RegExp, files: readonly string[]][] = [
   [/\bqueues\.(change|save)\(/, ['peer/playback/queue-runner.ts', 'peer/playback/remote.ts']],
   [/\bmovePlayhead\(/, ['lib/playback/playhead.ts', 'peer/playback/remote-control.ts', 'web/state/player/moves.ts']],
   [/\bengine\.play\(/, ['web/state/player/now.ts']],
+  // These begin where `moveInQueue` or a peer says, or where the player already is.
+  [
+    /(?<![.#\w]|async )begin\((?!song|who|\))|\bnow\.begin\(/,
+    ['away', 'edit-queue', 'engine-events', 'follow-queue', 'now', 'player', 'sound-settings'].map(
+      (name) => `web/state/player/${name}.ts`,
+    ),
+  ],
 ];
 
 t.test('a new way in has to pass through the core', async (t) => {
-  const files = execFileSync('git', ['ls-files', 'bin', 'lib', 'peer', 'web'], { encoding: 'utf8' }).split('\n');
-  const sources = files.filter((file) => /\.tsx?$/.test(file)).map((file) => [file, readFileSync(file, 'utf8')] as const);
+  const files = ['bin', 'lib', 'peer', 'web'].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .map((file) => `${folder}/${file}`)
+      .sort(),
+  );
+  const sources = files
+    .filter((file) => /\.tsx?$/.test(file))
+    .map((file) => [file, readFileSync(file, 'utf8')] as const);
   for (const [call, allowed] of GATES)
-    t.same(sources.flatMap(([file, text]) => (call.test(text) ? file : [])), allowed, String(call));
+    t.same(
+      sources.flatMap(([file, text]) => (call.test(text) ? file : [])),
+      allowed,
+      String(call),
+    );
 });

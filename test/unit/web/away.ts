@@ -9,6 +9,7 @@ const openPage = await webPage(
   'state/player/edit-queue.ts',
   'state/player/explicit.ts',
   'state/player/hidden-songs.ts',
+  'state/player/moves.ts',
   'state/player/now.ts',
   'state/player/player.ts',
   'api/connection.ts',

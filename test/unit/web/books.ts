@@ -12,7 +12,9 @@ import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 import { replace } from '../../fixtures/replace.ts';
 
 const openPage = await webPage(
-  ...['away', 'media-keys', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),
+  ...['away', 'edit-queue', 'media-keys', 'modes', 'moves', 'now', 'player', 'skip'].map(
+    (name) => `state/player/${name}.ts`,
+  ),
   ...['live', 'session', 'this-device', 'visibility'].map((name) => `api/${name}.ts`),
   'components/toast.tsx',
   'state/downloads/places.ts',
@@ -196,6 +198,20 @@ t.test('Pause saves the exact place, also if another report follows at once', as
   await pass();
   t.match(await stored(), { playing: false, positionMs: 121_000 });
 });
+
+for (const [how, goOn] of Object.entries({
+  'the end of the song before it': () => pass(4_000),
+  Next: (web: Web) => web.skipForward(),
+  'removing the song before it': (web: Web) => web.removeEntries([web.queue.value.entries[0].id]),
+})) {
+  t.test(`${how} continues a book at a place of which the page hasn't heard yet`, async (t) => {
+    const { web, place, listenElsewhere } = await playing(t, [MUSIC[0]!, ...BOOK], { seconds: 595 });
+    await listenElsewhere(2_000_000);
+    await goOn(web);
+    await pass(5_000);
+    t.match(place(), /^one 200[45]$/);
+  });
+}
 
 t.test('the next episode continues where it was left', async (t) => {
   const { web, place, stored } = await playing(t, EPISODES, { at: 1, seconds: 481 });

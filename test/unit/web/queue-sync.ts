@@ -9,7 +9,7 @@ import { KITCHEN, SONG_MS } from '../../fixtures/parts/house-in-memory.ts';
 import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const openPage = await webPage(
-  ...['away', 'edit-queue', 'modes', 'now', 'player', 'shared-queue'].map((name) => `state/player/${name}.ts`),
+  ...['away', 'edit-queue', 'modes', 'moves', 'now', 'player', 'shared-queue'].map((name) => `state/player/${name}.ts`),
   ...['connection', 'live', 'offline', 'session', 'this-device'].map((name) => `api/${name}.ts`),
 );
 

@@ -5,7 +5,7 @@ import { Cover } from '../../components/cover.tsx';
 import { canSync } from '../../state/player/devices.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { listenAlong } from '../../state/player/play-there.ts';
-import { queueSync } from '../../state/player/now.ts';
+import { queueSync } from '../../state/player/moves.ts';
 import { act } from './act.ts';
 import { isAtParty, mayChange, party, partyQueue } from '../../state/player/party.ts';
 import { Resume } from './resume.tsx';

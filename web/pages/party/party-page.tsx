@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { setProfile, hasName } from '../../api/session.ts';
 import { Person } from '../../components/person.tsx';
-import { queueSync } from '../../state/player/now.ts';
+import { queueSync } from '../../state/player/moves.ts';
 import { act } from './act.ts';
 import { AddSong } from './add-song.tsx';
 import { EndParty } from './end-party.tsx';

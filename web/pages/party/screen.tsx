@@ -7,7 +7,7 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { artistOf, headingClass, titleOf } from '../../components/names.ts';
 import { Lyrics } from '../../widgets/player/lyrics.tsx';
-import { queueSync } from '../../state/player/now.ts';
+import { queueSync } from '../../state/player/moves.ts';
 import { act } from './act.ts';
 import { Invitation } from './invitation.tsx';
 import { PartyPage } from './party-page.tsx';

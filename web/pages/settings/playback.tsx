@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { crossfade, CROSSFADE_SECONDS_MAX, setCrossfade } from '../../state/player/crossfade.ts';
 import { isLevelled } from '../../state/player/levelling.ts';
-import { setLevelling } from '../../state/player/now.ts';
+import { setLevelling } from '../../state/player/sound-settings.ts';
 import { Section } from '../../components/forms/section.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { settings as words } from '../../locales/later-texts.ts';

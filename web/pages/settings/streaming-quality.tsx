@@ -4,7 +4,7 @@ import { computerName } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Choice } from '../../components/forms/choice.tsx';
 import { BITRATES, QUALITIES, type Quality } from '../../state/engine/quality.ts';
-import { quality, setQuality } from '../../state/player/now.ts';
+import { quality, setQuality } from '../../state/player/sound-settings.ts';
 import { settings as words } from '../../locales/later-texts.ts';
 
 const labelOf = (value: Quality): string =>

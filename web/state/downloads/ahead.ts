@@ -2,7 +2,8 @@
 import { isAndroid } from '../../components/platform.ts';
 import { deviceType } from '../../api/this-device.ts';
 import { BITRATES } from '../engine/quality.ts';
-import { engine, quality, queue, repeat, state } from '../player/now.ts';
+import { engine, queue, repeat, state } from '../player/now.ts';
+import { quality } from '../player/sound-settings.ts';
 import { playsHere } from '../player/shared-queue.ts';
 import type { Wanted } from './fetch-song.ts';
 

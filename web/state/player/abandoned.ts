@@ -2,7 +2,7 @@
 import { device } from '../../api/this-device.ts';
 import { networkNow } from '../../api/time.ts';
 import { deviceWith } from './devices.ts';
-import { queueSync } from './now.ts';
+import { queueSync } from './moves.ts';
 import { onlineDevices } from './shared-queue.ts';
 
 /** After a pause this long, the listener has probably walked away from a browser. A speaker stays chosen. */

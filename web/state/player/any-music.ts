@@ -1,7 +1,8 @@
 // The play button while nothing is chosen: it shuffles the whole library.
 import { isConnected } from '../../api/connection.ts';
 import { status } from '../../api/status.ts';
-import { current, queue, queueSync } from './now.ts';
+import { queueSync } from './moves.ts';
+import { current, queue } from './now.ts';
 import { currentOf } from './queue.ts';
 import { hasDownloads, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { latestChoice, playEndless, playSongs, toggle } from './player.ts';

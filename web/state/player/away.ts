@@ -20,6 +20,7 @@ import { isResumable, queuePlaces, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import { runLocalSleepTimer } from './local-sleep.ts';
+import { queueSync, reportPosition, saveInBrowser } from './moves.ts';
 import * as now from './now.ts';
 import { keptPlace, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
@@ -27,7 +28,7 @@ import { isPlace, type Update } from './queue-updates.ts';
 import { activeDevices, isMine, isSame, type Owner, ownQueue, playsHere, queues, shown } from './shared-queue.ts';
 import { followList, rememberList, withWholeList } from './whole-list.ts';
 
-const { current, engine, isPlaying, queue, queueSync, repeat, sleep } = now;
+const { current, engine, isPlaying, queue, repeat, sleep } = now;
 
 /** Replaying missed updates preserves other people's edits and long lists. Beyond this many, a snapshot is sent. */
 const REPLAYED_UPDATES_MAX = 20;
@@ -69,7 +70,7 @@ function record({ devices: _devices, ...update }: Update): void {
   }
 
   unsent.value = missed?.every(isPlace) ? 'place' : 'list';
-  now.saveInBrowser();
+  saveInBrowser();
 }
 
 /** Detaches from the peers, and takes over the updates that may not have reached them. */
@@ -121,7 +122,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
 
   queueSync.attach(owner);
   for (const update of replay ?? snapshot?.updates ?? []) void queueSync.update(update);
-  now.reportPosition({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
+  reportPosition({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
   return queueSync.update({ repeat: repeat.peek(), sleep: timer });
 }
 
@@ -153,7 +154,7 @@ const comeHome = oneAtATime(async () => {
 
   if (queueSync.isDetached || unsent.peek() === undefined) return;
   unsent.value = undefined;
-  now.saveInBrowser();
+  saveInBrowser();
 });
 
 /** Gets ready to resume where this browser stopped. */
@@ -192,7 +193,7 @@ effect(() => {
   const isAway = !isConnected.value;
   // The command that made this change has to finish first.
   queueMicrotask(() => {
-    now.saveInBrowser();
+    saveInBrowser();
     if (!isAway && !queueSync.isDetached) return followShown();
     const whole = (queue.value = withWholeList(queue.peek()));
     rememberList(whole.entries, whole.index);

@@ -8,7 +8,7 @@ import { isGuest, hasAccess } from '../../api/session.ts';
 import { device as here, latencyMs } from '../../api/this-device.ts';
 import { nameOf } from '../../api/status.ts';
 import { showError } from '../../components/toast.tsx';
-import { volume } from './now.ts';
+import { volume } from './sound-settings.ts';
 import { isAtParty } from './party.ts';
 import { onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
 import { number } from '../../locales/format.ts';

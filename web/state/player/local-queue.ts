@@ -6,22 +6,8 @@ import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
 import { isTurnedOff } from './explicit.ts';
 import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
-import {
-  current,
-  engine,
-  playTracker,
-  isPlaying,
-  moveInQueue,
-  noteHeard,
-  reportPosition,
-  queue,
-  queueSync,
-  saveInBrowser,
-  repeat,
-  sleep,
-  showPosition,
-  state,
-} from './now.ts';
+import { moveInQueue, noteHeard, reportPosition, queueSync, saveInBrowser } from './moves.ts';
+import { current, engine, playTracker, isPlaying, queue, repeat, sleep, showPosition, state } from './now.ts';
 import { unsent } from './place.ts';
 import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { next } from './player.ts';

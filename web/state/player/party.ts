@@ -8,7 +8,7 @@ import { afterPlayingChanges, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
-import { queueSync } from './now.ts';
+import { queueSync } from './moves.ts';
 import { isSame, isSameName, queues, shown } from './shared-queue.ts';
 import { party as words } from '../../locales/texts.ts';
 import { currentAddress } from '../../storage/address.ts';

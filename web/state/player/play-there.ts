@@ -1,7 +1,8 @@
 // Takes music from one device to another, and listens along.
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { device } from '../../api/this-device.ts';
-import { isPlaying, queueSync } from './now.ts';
+import { queueSync } from './moves.ts';
+import { isPlaying } from './now.ts';
 import { seek, transferPlayback, toggle } from './player.ts';
 
 /** Takes the music of another device to this one. It goes on at the same second.

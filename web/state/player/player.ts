@@ -10,20 +10,19 @@ import { showError, showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
+import './engine-events.ts';
+import './sound-settings.ts';
 import { withAllowed } from './explicit.ts';
 import { hidden, isAmong, isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
+import { reportPosition, moveInQueue, queueSync } from './moves.ts';
 import {
   begin,
   current,
   engine,
   playTracker,
   isPlaying,
-  reportPosition,
-  moveInQueue,
-  noteHeard,
   queue,
-  queueSync,
   quietly,
   repeat,
   secondsNow,

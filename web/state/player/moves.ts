@@ -1,0 +1,136 @@
+// Records where the player goes: it notes the listener's places, and reports to the peers.
+import { effect } from '@preact/signals';
+import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
+import { handover } from '../../api/machines.ts';
+import { isResumable, notePlaces, progressIn, queuePlaces, syncBookmarks, toRecording } from './bookmarks.ts';
+import { keepPlace } from './place.ts';
+import * as queues from './queue.ts';
+import type { Update } from './queue-updates.ts';
+import type { ReportOptions } from './position-reports.ts';
+import { QueueSync } from './queue-sync.ts';
+import { isMine, playsHere, shown } from './shared-queue.ts';
+import { StandstillWatch } from './standstill.ts';
+import {
+  queue,
+  repeat,
+  sleep,
+  position,
+  jumps,
+  current,
+  isPlaying,
+  speed,
+  engine,
+  isQuiet,
+  quietly,
+  secondsNow,
+  placeNow,
+} from './now.ts';
+import { applyQueue } from './follow-queue.ts';
+
+const standstill = new StandstillWatch();
+let lastHeardAt = 0;
+
+export const queueSync = new QueueSync({
+  position: placeNow,
+  pauseAfterSleep,
+  follow: (remote) =>
+    quietly(() => {
+      if (remote) return applyQueue(remote);
+      queue.value = queues.EMPTY;
+      engine.stop();
+    }),
+});
+
+engine.wanted = () => queueSync.target(queues.currentOf(queue.peek())?.id);
+
+interface MoveOptions extends Partial<Pick<Move<queues.Entry>, 'playing' | 'positionMs'>> {
+  /** The list afterwards. Default: the same. */
+  readonly list?: queues.Queue;
+  /** The position at which the current song is left. Default: the engine's. */
+  readonly fromSeconds?: number;
+  /** Default: now. */
+  readonly heardAt?: number | undefined;
+}
+
+/** Every move in the queue goes through this. The core decides where it starts, and which places the page notes. The
+ *  peers decide again when it is reported, because they may know of a later place.
+ *  @returns the position to start at, in seconds */
+export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOptions = {}): number {
+  const { list = queue.peek(), playing = isPlaying.peek(), positionMs, fromSeconds = secondsNow(), heardAt } = options;
+  const song = current.peek();
+  const isOwn = isMine(shown.peek());
+  const songs = [...new Map([...list.entries, ...queue.peek().entries].map((one) => [one.song.id, one.song])).values()];
+  const progress = isOwn || cause === 'list' || cause === 'pick in list' ? progressIn(songs) : undefined;
+
+  const before = {
+    recording: song && toRecording(song),
+    positionMs: fromSeconds * 1000,
+    playing: isPlaying.peek(),
+    isHeard: isOwn,
+  };
+  const context = { progress, recordingOf: (entry: queues.Entry) => toRecording(entry.song) };
+  const { index, reached, elsewhere, ...start } = movePlayhead(before, { list, cause, positionMs, playing }, context);
+
+  const isCertain = positionMs !== undefined || queueSync.isDetached;
+  if (reached && isCertain && !elsewhere) progress?.add(reached);
+  if (progress) notePlaces(progress, songs, heardAt);
+  if (queueSync.isDetached) queuePlaces();
+
+  if (list !== queue.peek() || index !== list.index) queue.value = { ...list, index };
+  return start.positionMs / 1000;
+}
+
+/** Notes the position that is being heard here, or at which the sound has just stopped. */
+export function noteHeard(heardAt?: number): void {
+  const song = current.peek();
+  if (song && isResumable(song) && playsHere.peek()) moveInQueue('none', { positionMs: secondsNow() * 1000, heardAt });
+}
+
+export function saveInBrowser(): void {
+  const seconds = placeNow()?.seconds ?? 0;
+  keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds, repeat: repeat.peek(), sleep: sleep.peek() });
+}
+
+/** Saves the position in this browser and reports it to the peers, so that any device can continue from it.
+ *  @param start a new list, which the current entry belongs to */
+export function reportPosition(how: ReportOptions = {}, start?: Update): void {
+  const place = placeNow();
+  if (isQuiet() || place === undefined) return;
+  saveInBrowser();
+  queueSync.report(place, how, start);
+}
+
+effect(() => {
+  void [isPlaying.value, playsHere.value, jumps.value];
+  standstill.restart(secondsNow());
+});
+effect(() => {
+  if (isPlaying.value && playsHere.value && current.value && isResumable(current.value)) standstill.compareClocks();
+});
+
+/** Keeps a long recording from playing on by itself when the device wakes up. This isn't about the sleep timer. */
+export function pauseAfterSleep(): void {
+  const song = current.peek();
+  if (!song || !isPlaying.peek() || !playsHere.peek()) return;
+  const hasSlept = standstill.hasSlept(engine.position, speed.peek());
+  if (!hasSlept || !isResumable(song)) return void (lastHeardAt = Date.now());
+
+  // The pause isn't reported yet, because someone may have listened further on another device.
+  quietly(() => engine.pause());
+  noteHeard(lastHeardAt);
+  queuePlaces();
+  syncBookmarks().catch(console.warn);
+  saveInBrowser();
+  queueSync.checkAfterSleep();
+  if (hasSlept !== 'maybe') return;
+  void standstill.hasStayedAwake().then((isAwake) => isAwake && playsHere.peek() && engine.resume());
+}
+
+// After a failover, someone may reopen the page from the new computer, which may not know the position yet.
+handover.subscribe((isNew) => isNew && !queueSync.isDetached && reportPosition());
+
+addEventListener('pagehide', () => {
+  if (isPlaying.peek()) noteHeard();
+  queuePlaces();
+  saveInBrowser();
+});

@@ -85,7 +85,7 @@ export function movePlayhead<Entry extends Listed>(
   const { list, cause, playing, lateByMs } = move;
   const recordingAt = (index: number): Recording | undefined => list.entries[index] && recordingOf(list.entries[index]);
 
-  // 1. Save where the queue was. A late report says that it has not been playing after all.
+  // 1. Save where the queue was. A late report of the same recording says that it hasn't been playing after all.
   const isNewList = cause === 'list' || cause === 'pick in list';
   const isOther = recordingAt(list.index)?.id !== before.recording?.id;
   const isRestart = (move.positionMs ?? Infinity) < START_MS;
@@ -93,7 +93,7 @@ export function movePlayhead<Entry extends Listed>(
     cause === 'list'
       ? !list.entries.some((entry) => recordingOf(entry)?.id === before.recording?.id)
       : isOther || isRestart || cause === 'next' || cause === 'end';
-  const left = lateByMs === undefined ? placeLeft(before, { isLeaving }) : undefined;
+  const left = lateByMs === undefined || isOther ? placeLeft(before, { isLeaving }) : undefined;
   if (left) progress?.add(left);
 
   // 2. Find where it starts. A device that has gone on by itself reports the first moments of the next recording,

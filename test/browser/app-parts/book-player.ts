@@ -78,9 +78,11 @@ appTest('a book in one file', async (t, watch) => {
     const bookmark = async (): Promise<number> => (await api.get('bookmarks?profile=Anna')).bookmarks[0]?.resumeMs;
     const bookmarkBecomes = (second: number): Promise<unknown> =>
       until(`the bookmark is at second ${second}`, SOON_MS, bookmark, (ms) => ms === second * 1_000);
-    await book.seekTo(page, 200);
-    await bookmarkBecomes(200);
-    await page.reload();
+    // The steps so far count as one search, until something has been listened to.
+    await book.seekTo(page, 150);
+    await bookmarkBecomes(150);
+    const [{ song }] = await api.get('queues');
+    await api.post('bookmarks', { profile: 'Anna', places: [{ song: song.id, positionMs: 200_000 }] });
     await book.isNear(page, 200);
 
     await book.seekTo(page, 900);

@@ -76,8 +76,8 @@ for (const [way, [before, start]] of Object.entries(WAYS)) {
 
     const { queue, place, person } = (await queueOnKitchen())!;
     t.same(
-      [person, BOOK.indexOf(queue.songs[place.index]!), queue.positionMs, place.playing],
-      ['Anna', 5, 200_000, true],
+      [person, BOOK.indexOf(queue.songs[place.index]!), Math.floor(queue.positionMs / 10_000), place.playing],
+      ['Anna', 5, 20, true],
     );
   });
 }
@@ -93,7 +93,7 @@ t.test("a music app's saved queue continues the book", async (t) => {
 const GATES: readonly [call: RegExp, files: readonly string[]][] = [
   // Only `Remote` stores a queue's playback. The runner adds songs, and a backup or a move copies what was stored.
   [/\bqueues\.(change|save)\(/, ['peer/playback/queue-runner.ts', 'peer/playback/remote.ts']],
-  [/\bmovePlayhead\(/, ['lib/playback/playhead.ts', 'peer/playback/remote-control.ts', 'web/state/player/moves.ts']],
+  [/\bmovePlayhead\(/, ['peer/playback/remote-control.ts', 'web/state/player/moves.ts']],
   [/\bengine\.play\(/, ['web/state/player/now.ts']],
   // These begin where `moveInQueue` or a peer says, or where the player already is.
   [

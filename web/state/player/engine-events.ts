@@ -124,10 +124,10 @@ function onSongFailure(event: EventOf<'trouble'>): void {
   failures = streak;
   if (reaction === 'skip') return;
 
-  const isLate = !hasSounded;
+  const isUnheard = !hasSounded;
   engine.stop();
   showPosition(lastSeconds);
-  if (reaction === 'pause') reportPositionInTurn({ isLate });
+  if (reaction === 'pause') reportPositionInTurn({ isUnheard });
 }
 
 engine.on((event) => {

@@ -14,7 +14,6 @@ import {
   queue,
   repeat,
   sleep,
-  position,
   jumps,
   current,
   isPlaying,

@@ -4,6 +4,8 @@ import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type EntryId, indexOfEntry, newEntryId, nextInQueue, shuffle } from '../../../lib/music/queue-edits.ts';
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
 import { firstIndex, songsToQueue } from '../../../lib/playback/next.ts';
+import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
+import { areOneBook } from '../../../lib/playback/resumable.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
@@ -58,14 +60,19 @@ export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
+  const left = current.peek();
   const seconds = moveInQueue(cause, { list: queues.withUpdate(queue.value, { index, keepAdded }), playing: true });
   playTracker.begin(current.value, true);
   quietly(() => begin(seconds));
 
-  // Only the next file of a book starts anywhere else than at its own bookmark.
-  const isChosen = cause === 'next' && seconds === 0 && toRecording(target.song).kind === 'part';
-  const start = keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined;
-  reportPosition({ isJump: true, isPicked: true, isChosen }, start);
+  // Next plays a book's following file from its start. Another book is loaded and then resumed, as in `startList`.
+  const recording = toRecording(target.song);
+  const isChosen = cause === 'next' && areOneBook(left && toRecording(left), recording);
+  const isPicked = cause === 'pick' || recording.kind !== 'part';
+  const which = { entry: target.id, song: target.song.id, ...(keepAdded && { keepAdded }) };
+  if (!isChosen && !isPicked) void queueSync.update({ ...which, positionMs: 0, playing: false, ...NOT_HEARD_NOW });
+
+  reportPosition({ isJump: true, isPicked, isChosen }, which);
   if (opensBook && repeat.peek() === 'one') setRepeat('off');
 }
 

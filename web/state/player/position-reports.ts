@@ -1,7 +1,7 @@
 // Builds the updates that tell the peers this page's position. queue-sync.ts sends them.
 // The position in a long recording must be renewed regularly, or the peers treat its queue as paused.
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { anchorAt, correctionFor, RENEWAL_MS, type Timeline } from '../../../lib/playback/follower.ts';
+import { anchorAt, beganAtMs, correctionFor, RENEWAL_MS, type Timeline } from '../../../lib/playback/follower.ts';
 import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { device, isPlayerTab } from '../../api/this-device.ts';
@@ -34,8 +34,10 @@ export interface ReportOptions {
   readonly isChosen?: boolean;
   /** True if the listener has picked the entry, and left the position to their place in it. */
   readonly isPicked?: boolean;
-  /** True if the page has only now noticed that it stopped playing a while ago, or couldn't start. */
-  readonly isLate?: boolean;
+  /** True if the page was closed while playing, or couldn't start. */
+  readonly isUnheard?: boolean;
+  /** True if the sound stopped a while ago, when the queue was at that position. */
+  readonly hasSlept?: boolean;
   /** True if someone only paused or resumed. A remote control then leaves the position to the devices. */
   readonly isToggle?: boolean;
   /** True if the next song started by itself. A pause that someone has pressed meanwhile stays. */
@@ -92,9 +94,10 @@ export function reportOf(
   };
 
   // A peer that is given no time uses its own.
-  const when = isTimed() ? { placeAtMs } : {};
+  const stoppedAtMs = options.hasSlept && before ? beganAtMs(before) + positionMs / speed : Infinity;
+  const when = isTimed() ? { placeAtMs: Math.min(placeAtMs, stoppedAtMs) } : {};
   const which = start ?? { entry: entry.id, song: entry.song.id };
-  const wasHeard = before?.playing === true && before.entry === entry.id && !options.isLate && !options.isPicked;
+  const wasHeard = before?.playing === true && before.entry === entry.id && !options.isUnheard && !options.isPicked;
   // This page may not know the listener's latest place in a book, so it only names one that was heard or chosen here.
   const isKnown = !isResumable(entry.song) || wasHeard || options.isChosen || isNext;
   let where: Update = { ...which, positionMs, ...when };

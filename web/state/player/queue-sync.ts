@@ -305,7 +305,7 @@ export class QueueSync {
     const own = this.#positionOverruling(page);
     this.#applied = page;
     this.#hasSlept = false;
-    if (own && own.isPlaying !== page.playing) return this.report(own, { isLate: !own.isPlaying });
+    if (own && own.isPlaying !== page.playing) return this.report(own, { hasSlept: !own.isPlaying });
 
     const before = this.#timeline;
     const now = networkNow();
@@ -341,7 +341,7 @@ export class QueueSync {
     const others = queue.devices.filter((id) => id !== device);
     const position = this.#player.position();
     const knowsPosition = others.length === 0 && position?.entry.id === queue.entry && isShown(queue);
-    if (knowsPosition) this.report({ ...position, isPlaying: false }, { isLate: true });
+    if (knowsPosition) this.report({ ...position, isPlaying: false }, { isUnheard: true });
     else void this.#updates.add(queue, others.length > 0 ? { devices: others } : { playing: false });
   }
 }

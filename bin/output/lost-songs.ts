@@ -1,4 +1,5 @@
 // The offer for songs whose files are missing, although nothing shows that they were deleted.
+import { runOn } from '../../lib/system/command.ts';
 import { program } from '../program.ts';
 import { restoreCopiesCommand } from './recovery.ts';
 import { plural, printable } from './text.ts';
@@ -22,5 +23,5 @@ export function lostSongsLines({ songs, canRestore, path }: LostSongs): string[]
 /** Only their own computer can restore the songs to their folder, or give them up. */
 export const lostElsewhereLines = (songs: number, computer: string): string[] => [
   `${plural(songs, 'song is', 'songs are')} missing from ${printable(computer)}`,
-  `To restore the music or move it to the trash, run this on that computer: ${program} folders`,
+  `To restore the music or move it to the trash, ${runOn(printable(computer), 'folders')}`,
 ];

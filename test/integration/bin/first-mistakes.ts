@@ -20,7 +20,7 @@ t.test('a misspelt or incomplete command gets one line of advice', async (t) => 
   const cases = {
     'help paly': /^spotify-peer: unknown command 'paly'; did you mean play\?\n$/,
     'playlist help sing': /^spotify-peer: unknown command 'sing' for 'playlist'.*\n$/,
-    star: /: name a song;/,
+    like: /: name a song;/,
     'playlist show': /: missing argument: Playlist name or ID;/,
   };
   for (const [line, stderr] of Object.entries(cases)) t.match(await quickly(...line.split(' ')), { code: 2, stderr });

@@ -17,9 +17,9 @@ const INTERVALS: Readonly<Record<string, string>> = {
   'state/downloads/reports.ts': 'retries unsent plays, likes and places, also while hidden',
   'state/engine/element.ts': 'notices that the audio element has stalled',
   'state/engine/engine.ts': 'adapts the streaming quality',
+  'state/player/engine-events.ts': 'counts plays and keeps rooms in sync while a song is playing',
   'state/player/local-queue.ts': 'saves the position while away',
   'state/player/local-sleep.ts': 'runs the sleep timer while away',
-  'state/player/engine-events.ts': 'counts plays and keeps rooms in sync while a song is playing',
   'widgets/notices/new-mixes.ts': "checks twice an hour for the day's mixes",
   'widgets/song-list/drag.ts': 'scrolls during a drag',
 };

@@ -17,7 +17,7 @@ import './sound-settings.ts';
 import { withAllowed } from './explicit.ts';
 import { hidden, isAmong, isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
-import { reportPosition, moveInQueue, queueSync } from './moves.ts';
+import { noteHeard, reportPosition, moveInQueue, queueSync } from './moves.ts';
 import {
   begin,
   current,

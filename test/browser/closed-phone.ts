@@ -104,6 +104,7 @@ t.test('a phone continues where the book was heard last', { ...withChromium }, a
     await eventually(async () => (await call('queues'))[0].playing, false);
     await listenAtHome('Estuary', 30_000);
     await phone.page.locator('.playing-song').getByText('Estuary').waitFor();
+    await eventually(() => phone.page.evaluate('JSON.parse(localStorage.bookmarks).all[0].resumeMs'), 30_000);
     phone.link.set('refuse');
     await phone.page.locator('.no-answer').waitFor({ state: 'attached' });
     await play(SALT.name, 'Low Tide');

@@ -1,5 +1,5 @@
 // Records where the player goes: it notes the listener's places, and reports to the peers.
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
 import { handover } from '../../api/machines.ts';
 import { isResumable, notePlaces, progressIn, queuePlaces, syncBookmarks, toRecording } from './bookmarks.ts';
@@ -103,9 +103,8 @@ effect(() => {
   void [isPlaying.value, playsHere.value, jumps.value];
   standstill.restart(secondsNow());
 });
-effect(() => {
-  if (isPlaying.value && playsHere.value && current.value && isResumable(current.value)) standstill.compareClocks();
-});
+const pausesOnSleep = computed(() => isPlaying.value && playsHere.value && current.value && isResumable(current.value));
+pausesOnSleep.subscribe((pauses) => pauses && standstill.compareClocks());
 
 /** Keeps a long recording from playing on by itself when the device wakes up. This isn't about the sleep timer. */
 export function pauseAfterSleep(): void {
@@ -121,8 +120,16 @@ export function pauseAfterSleep(): void {
   syncBookmarks().catch(console.warn);
   saveInBrowser();
   queueSync.checkAfterSleep();
-  if (hasSlept !== 'maybe') return;
-  void standstill.hasStayedAwake().then((isAwake) => isAwake && playsHere.peek() && engine.resume());
+  if (hasSlept === 'maybe') void resumeIfAwake();
+}
+
+async function resumeIfAwake(): Promise<void> {
+  const place = (await standstill.hasStayedAwake()) && playsHere.peek() && placeNow();
+  if (!place) return;
+
+  quietly(() => engine.resume());
+  // An audio element only says later that it is playing, by which time the pause would have been reported.
+  queueSync.report({ ...place, isPlaying: true }, { isChosen: true });
 }
 
 // After a failover, someone may reopen the page from the new computer, which may not know the position yet.

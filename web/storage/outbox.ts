@@ -103,15 +103,16 @@ export class Outbox {
     return storedUnder([this.#prefix, this.#additionPrefix, this.#playlistPrefix]);
   }
 
-  /** Replaces the recording's earlier position or mark. @throws if the browser's storage is full */
+  /** Replaces the recording's earlier position. @throws if the browser's storage is full */
   addPlace(place: Place): void {
     localStorage.setItem(this.#keyOfPlace(place), JSON.stringify(place));
   }
 
   /** Removes a place, unless a later one has replaced it. */
   removePlace(place: Place): void {
-    const key = this.#keyOfPlace(place);
-    if (stored(key) === JSON.stringify(place)) localStorage.removeItem(key);
+    // Release 0.9 stored one mark for each recording.
+    for (const key of [this.#keyOfPlace(place), `${this.#placePrefix}${place.song}/mark`])
+      if (stored(key) === JSON.stringify(place)) localStorage.removeItem(key);
   }
 
   places(): Place[] {
@@ -153,9 +154,10 @@ export class Outbox {
     }
   }
 
-  /** A mark as finished or unfinished has its own key, because playing the first moments again doesn't undo it. */
-  #keyOfPlace({ song, isFinished }: Place): string {
-    return `${this.#placePrefix}${song}/${isFinished === undefined ? 'position' : 'mark'}`;
+  /** Each mark has its own key. Playing the first moments again doesn't undo Mark as finished, and without that mark
+   *  before it, Mark as unfinished would remove the place. */
+  #keyOfPlace({ song, isFinished, at }: Place): string {
+    return `${this.#placePrefix}${song}/${isFinished === undefined ? 'position' : `mark/${at}`}`;
   }
 
   #keyOf(report: Report): string {

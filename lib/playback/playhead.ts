@@ -102,7 +102,7 @@ export function movePlayhead<Entry extends Listed>(
   const hasGoneOn = cause === 'report' && isOther && isRestart && isEnding;
   const arrival = arrivalOf(before, hasGoneOn ? { ...move, cause: 'next', positionMs: undefined } : move);
   const decided = arrival && startOf(list, arrival, context);
-  const asReported = { index: list.index, positionMs: move.positionMs ?? (cause === 'end' ? 0 : before.positionMs) };
+  const asReported = { index: list.index, positionMs: move.positionMs ?? before.positionMs };
   const start: Start =
     !decided || (hasGoneOn && decided.index === list.index && !decided.positionMs) ? asReported : decided;
 
@@ -122,7 +122,8 @@ export function movePlayhead<Entry extends Listed>(
 
 /** Undefined if the position is given, or stays as it is. */
 function arrivalOf(before: Playhead, { cause, positionMs, playing }: Move<Listed>): Arrival | undefined {
-  if (positionMs !== undefined || cause === 'end') return undefined;
+  if (positionMs !== undefined) return undefined;
+  if (cause === 'end') return { kind: 'resumes', positionMs: 0 };
   if (cause === 'list') return { kind: 'list' };
   if (cause === 'next') return { kind: 'follows', previous: before.recording };
   if (cause !== 'none') return { kind: 'chosen' };

@@ -150,6 +150,7 @@ export class Remote {
     await this.#checkExplicit(owner, update, library);
     const first = await this.#firstSongs(owner, update);
     const borrowers = await this.#borrowers(owner, update);
+    const unheard = await this.#unheardQueue(owner, update);
 
     const acknowledgement = await this.#options.people((people) => {
       const places = new QueuePlaces({ people, library });
@@ -175,7 +176,12 @@ export class Remote {
           borrowers,
           isBySomeoneElse,
         };
-        changes = changesFor(update, owner, this.#queuesOf(people, reading), moment);
+        const all = this.#queuesOf(people, reading).map((one) =>
+          unheard && one.queue.sounding === unheard.sounding
+            ? { ...one, queue: { ...one.queue, playing: false } }
+            : one,
+        );
+        changes = changesFor(update, owner, all, moment);
         return changes.map((change) => withBegun(change, people.queues));
       };
 
@@ -231,6 +237,24 @@ export class Remote {
     this.#unsaved.keep({ profile: who.profile, device }, stored, queue);
     this.#options.onUnsaved();
     return true;
+  }
+
+  /** The queue that an update starts or pauses, if it counts as playing although it has no device, or those that
+   *  play its book are offline. Nobody is known to have heard anything since their last report. */
+  async #unheardQueue({ who, device }: Owner, { playing, renewedBy }: QueueUpdate): Promise<Queue | undefined> {
+    if (playing === undefined) return undefined;
+    const all = await this.#options.people(({ queues }) => queues.all());
+    const own = all.find((one) => one.profile === who.profile && one.device === device);
+    if (!own?.queue.playing || !own.queue.sounding) return undefined;
+
+    // Listing the devices means asking the other computers, so it is avoided where possible.
+    const { queue } = own;
+    const devices = [...queuesByDevice(all)].flatMap(([id, followed]) => (followed === own ? id : []));
+    if (devices.length === 0) return queue;
+    if (!queue.sounding?.isRenewed) return undefined;
+    if (devices.some((id) => id === renewedBy || this.#options.localDevices().includes(id))) return undefined;
+    const online = onlineDevices(await this.#options.activities());
+    return online.some(({ id }) => devices.includes(id)) ? undefined : queue;
   }
 
   /** The other people who are logged in on the devices that an update chooses. */

@@ -28,6 +28,7 @@ const words = (song: string, positionMs: number): string =>
 function listening(t: Test) {
   const house = houseInMemory(t, { library, wall: () => house.clock.now });
   const { remote, clock, withPeople } = house;
+  for (const device of [ATTIC, KITCHEN, PHONE]) house.open.add(device);
   const change = (device: DeviceId, update: QueueUpdate) => remote.change({ who: ANNA, device }, update);
   return {
     ...house,
@@ -80,6 +81,25 @@ t.test('a pause from a remote, other music, another queue and a lost device each
     await interrupt();
     t.equal(await placeIn('One'), `One ${20 * (i + 1)}`);
   }
+});
+
+t.test('the time since its last report is not counted for a device that is offline', async (t) => {
+  for (const update of [{ playing: false }, { playing: true, devices: [PHONE], renewedBy: PHONE }]) {
+    const { play, change, pass, placeIn, queueOn, open } = listening(t);
+    await play(KITCHEN, { songs: BOOK, positionMs: MINUTE_MS });
+    open.delete(KITCHEN);
+    pass(80_000);
+    await change(KITCHEN, update);
+    t.same([await placeIn('One'), await queueOn(KITCHEN)], ['One 60', 'One 60']);
+  }
+});
+
+t.test('nothing counts as heard in a queue that was started without a device', async (t) => {
+  const { play, change, pass, placeIn } = listening(t);
+  await change(PHONE, { songs: BOOK, positionMs: MINUTE_MS, playing: true, devices: [] });
+  pass(5 * MINUTE_MS);
+  await play(PHONE, { songs: [idOf('Song')], positionMs: 0 });
+  t.equal(await placeIn('One'), 'One 60');
 });
 
 t.test('a position that was only counted on loses against what a returning phone has heard', async (t) => {

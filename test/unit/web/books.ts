@@ -18,6 +18,9 @@ const openPage = await webPage(
   ...['live', 'session', 'this-device', 'visibility'].map((name) => `api/${name}.ts`),
   'components/toast.tsx',
   'state/downloads/places.ts',
+  'state/player/bookmarks.ts',
+  'state/player/local-queue.ts',
+  'api/connection.ts',
 );
 
 type Web = Awaited<ReturnType<typeof openPage>>;
@@ -212,6 +215,29 @@ for (const [how, goOn] of Object.entries({
     t.match(place(), /^one 200[45]$/);
   });
 }
+
+t.test('Mark as finished can be taken back away from home', async (t) => {
+  const { web, stored } = await playing(t, BOOK, { seconds: 100 });
+  web.toggle();
+  await pass();
+  for (const isFinished of [true, false]) {
+    web.isConnected.value = false;
+    await web.setFinished(BOOK, isFinished);
+    mock.timers.setTime(Date.now() + 100);
+  }
+  web.isConnected.value = true;
+  await pass(2_000);
+  t.match(await stored(), { positionMs: 101_000 });
+});
+
+t.test('a queue that runs out away from home shows the place in its first episode', async (t) => {
+  const { web, place } = await playing(t, EPISODES, { seconds: 481 });
+  web.playSongs(EPISODES, { at: 1, seconds: 3_595 });
+  await pass();
+  web.queueSync.detach(web.applyLocally);
+  await pass(10_000);
+  t.equal(place(), 'Monday 482');
+});
 
 t.test('the next episode continues where it was left', async (t) => {
   const { web, place, stored } = await playing(t, EPISODES, { at: 1, seconds: 481 });

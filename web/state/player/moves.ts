@@ -133,7 +133,7 @@ async function resumeIfAwake(): Promise<void> {
 }
 
 // After a failover, someone may reopen the page from the new computer, which may not know the position yet.
-handover.subscribe((isNew) => isNew && !queueSync.isDetached && reportPosition());
+handover.subscribe((isNew) => isNew && !queueSync.isDetached && playsHere.peek() && reportPosition());
 
 addEventListener('pagehide', () => {
   if (isPlaying.peek()) noteHeard();

@@ -97,7 +97,9 @@ export function reportOf(
   const stoppedAtMs = options.hasSlept && before ? beganAtMs(before) + positionMs / speed : Infinity;
   const when = isTimed() ? { placeAtMs: Math.min(placeAtMs, stoppedAtMs) } : {};
   const which = start ?? { entry: entry.id, song: entry.song.id };
-  const wasHeard = before?.playing === true && before.entry === entry.id && !options.isUnheard && !options.isPicked;
+  // A remote control only counts the time, and goes on counting if the device has fallen silent.
+  const wasPlaying = playsHere.peek() && before?.playing === true && before.entry === entry.id;
+  const wasHeard = wasPlaying && !options.isUnheard && !options.isPicked;
   // This page may not know the listener's latest place in a book, so it only names one that was heard or chosen here.
   const isKnown = !isResumable(entry.song) || wasHeard || options.isChosen || isNext;
   let where: Update = { ...which, positionMs, ...when };

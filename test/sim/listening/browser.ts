@@ -35,6 +35,8 @@ export class Browser {
   readonly #options: BrowserOptions;
   readonly #storage = new MemoryStorage();
   readonly #usedAt = new Map<Computer, Millis>();
+  /** The last answer about hidden songs, which the app keeps with its downloads. */
+  #hidden: PlainResponse | undefined;
   #page: Page | undefined;
   #isOnline = true;
 
@@ -83,9 +85,10 @@ export class Browser {
       ...this.#options,
       timers,
       isOnline: () => this.#isOnline,
-      onRequest: (computer, request) => {
+      onRequest: (computer, request, response) => {
         this.#usedAt.set(computer, time.now);
-        this.#options.onRequest(computer, request);
+        if (request.url.pathname === '/api/hidden') this.#hidden = response;
+        this.#options.onRequest(computer, request, response);
       },
     });
     const parts = { window: new EventTarget(), timers, connection, sounds: [] as Sound[] };
@@ -95,6 +98,7 @@ export class Browser {
     this.#page = { ...parts, web };
 
     web.offline.ready = Promise.resolve();
+    web.offline.respond = async (path: string) => (path.startsWith('/api/hidden') ? this.#hidden : undefined);
     web.offline.audio = new Map(ALL_SONGS.map(({ id }) => [id, {}]));
     web.downloaded.value = { songs: new Map(ALL_SONGS.map((song) => [song.id, song])), pages: new Map() };
     web.machines.value = computers.map(({ name, url }) => ({ name, url }));
@@ -115,7 +119,7 @@ export class Browser {
 
     const { window, timers, connection, sounds } = this.#page;
     if (!isCrash) window.dispatchEvent(new Event('pagehide'));
-    for (const sound of sounds) sound.stop(isCrash ? 'cut' : 'stopped');
+    for (const sound of sounds) sound.stop(isCrash ? 'cut' : 'closed');
     timers.hasEnded = true;
     connection.stream?.close();
     this.#page = undefined;

@@ -36,7 +36,7 @@ export interface ConnectionOptions {
   /** The first has served the page. */
   readonly computers: readonly Computer[];
   readonly isOnline: () => boolean;
-  readonly onRequest: (computer: Computer, request: Request) => void;
+  readonly onRequest: (computer: Computer, request: Request, response: PlainResponse) => void;
   readonly onError: (error: unknown) => void;
 }
 
@@ -60,8 +60,8 @@ export class Connection {
     if (url.pathname === '/api/events') return this.#openStream(computer, url.searchParams);
 
     const request = { method, url, body: body && JSON.parse(String(body)) };
-    onRequest(computer, request);
     const response = await this.#respond(computer, request);
+    onRequest(computer, request, response);
     await timers.sleep(LATENCY_MS);
     return response;
   };

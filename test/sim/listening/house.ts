@@ -62,8 +62,9 @@ export class House {
         clockErrorMs: random() < 0.7 ? 0 : this.#clockError(random, name),
         computers: random() < 0.5 ? this.computers : this.computers.toReversed(),
         loadPage,
-        onRequest: (computer, { url, body }) => {
-          if (isVerbose && body) this.note(`    ${name} to ${computer.name}: ${url.pathname} ${JSON.stringify(body)}`);
+        onRequest: (computer, { url, body }, { status }) => {
+          if (!isVerbose || !body) return;
+          this.note(`    ${name} to ${computer.name}: ${url.pathname} ${JSON.stringify(body)} ${status}`);
         },
         onError,
       });
@@ -114,6 +115,7 @@ export class House {
   }
 
   #relink(): void {
+    this.oracle.computersChanged();
     for (const computer of this.computers) {
       computer.replicate();
       computer.emit('members');
@@ -135,7 +137,7 @@ export class House {
         for (const work of WORKS) {
           const place = progress.continuationOf(recordingOf(work.files[0]?.id, library)!);
           const offsetMs = place ? offsetOf(songWith(place.recording.id), place.positionMs) : 0;
-          this.oracle.checkPlace(computer, person, work, offsetMs);
+          this.oracle.checkPlace(computer, { person, work }, offsetMs);
         }
       }
     }

@@ -4,7 +4,7 @@
 // 3. A play counts for the person who started it.
 import type { Millis } from '../../../lib/time.ts';
 import { clockText, offsetOf, type Person, type Song, starterOf, type Work, workOf } from './music.ts';
-import { type Knowledge, Places, type Range, type Stretch } from './places.ts';
+import { type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';
 import { type Ears, type Ending, ENDING_MS, type Sound } from './sound.ts';
 import type { Time } from './time.ts';
 
@@ -12,6 +12,9 @@ import type { Time } from './time.ts';
 const MOMENT_MS: Millis = 2_000;
 /** The most that is heard twice after a crash: the minute between two reports, and the time that a report takes. */
 const REPEATED_MS: Millis = 63_000;
+/** A command that was held up while the computers were apart arrives with the time since then counted as played. After
+ *  this long without a report, its queue counts as paused. */
+const HELD_UP_MS: Millis = 90_000;
 /** The time in which news reaches everyone who is connected. */
 const NEWS_MS: Millis = 5_000;
 
@@ -39,6 +42,9 @@ interface Run {
   /** The time since which the device has been playing the work without a jump. */
   readonly since: Millis;
   readonly startMs: Millis;
+  /** The time at which its place was first saved, and the devices that have passed the music on since. */
+  readonly origin: { readonly at: Millis; readonly devices: readonly string[] };
+  readonly mayBeHeldUp: boolean;
   isChecked: boolean;
 }
 
@@ -70,6 +76,8 @@ export class Oracle {
   readonly #unsent = new Map<Knower, Set<Hiding | Stretch>>();
   readonly #hidings: Hiding[] = [];
   #disturbedAt: Millis = 0;
+  /** Whether the last thing that happened was that computers met, parted, started or crashed. */
+  #haveComputersChanged = false;
 
   constructor(options: OracleOptions) {
     this.#options = options;
@@ -98,6 +106,7 @@ export class Oracle {
    *  @param linked the computers that have been exchanging their data */
   catchUp(linked: readonly Knower[], devices: readonly Knower[]): void {
     this.#disturbedAt = this.#now;
+    this.#haveComputersChanged = false;
     for (const [device, run] of this.#runs) {
       this.#noteHeard(device, run, 'cut');
       this.#runs.set(device, { ...run, offsetMs: this.#offsetIn(run), at: this.#now });
@@ -121,6 +130,10 @@ export class Oracle {
     for (const device of devices) if (device.computer) this.#known.set(device, new Set(this.knownTo(device.computer)));
   }
 
+  computersChanged(): void {
+    this.#haveComputersChanged = true;
+  }
+
   /** The person has gone to one of these places on purpose. */
   chose(device: Knower, person: Person, work: Work, ranges: readonly Range[]): void {
     const at = this.#now + MOMENT_MS / 2;
@@ -139,9 +152,9 @@ export class Oracle {
   }
 
   /** Checks the place that a computer has saved, or that a device has started at. */
-  checkPlace(knower: Knower, person: Person, work: Work, offsetMs: Millis): void {
-    const fault = this.places.faultOf({ person, work, known: this.knownTo(knower.computer ?? knower) }, offsetMs);
-    if (fault) this.#options.fail(`${person} continues on ${knower.name} ${fault}`);
+  checkPlace(knower: Knower, question: Omit<Question, 'known'>, offsetMs: Millis): void {
+    const fault = this.places.faultOf({ ...question, known: this.knownTo(knower.computer ?? knower) }, offsetMs);
+    if (fault) this.#options.fail(`${question.person} continues on ${knower.name} ${fault}`);
   }
 
   #send(knower: Knower, fact: Hiding | Stretch): void {
@@ -165,14 +178,22 @@ export class Oracle {
   }
 
   #onStart(device: Device, song: Song, positionMs: Millis): void {
-    const { person } = device;
+    const { person, name } = device;
+    const now = this.#now;
     const offsetMs = offsetOf(song, positionMs);
-    const before = this.#ended.get(device);
-    const isSame = before?.person === person && (workOf(before.song) ?? before.song) === (workOf(song) ?? song);
-    const goesOn = isSame && before.at === this.#now && Math.abs(before.offsetMs - offsetMs) <= MOMENT_MS;
+    const isContinued = (run: Run): boolean =>
+      run.person === person &&
+      (workOf(run.song) ?? run.song) === (workOf(song) ?? song) &&
+      Math.abs(this.#offsetIn(run) - offsetMs) <= MOMENT_MS;
 
-    const start = goesOn ? before : { since: this.#now, startMs: offsetMs, isChecked: false };
-    this.#runs.set(device, { ...start, person, song, offsetMs, at: this.#now });
+    const before = this.#ended.get(device);
+    const justEnded = [...this.#ended.values()].filter(({ at }) => now - at <= MOMENT_MS);
+    const { at = now, devices = [] } = [...this.#runs.values(), ...justEnded].find(isContinued)?.origin ?? {};
+    const origin = { at, devices: [...devices, name] };
+
+    const fresh = { since: now, startMs: offsetMs, origin, mayBeHeldUp: this.#haveComputersChanged, isChecked: false };
+    const start = before?.at === now && isContinued(before) ? before : fresh;
+    this.#runs.set(device, { ...start, person, song, offsetMs, at: now });
   }
 
   #onStop(device: Device, ending: Ending): void {
@@ -193,18 +214,32 @@ export class Oracle {
     const now = this.#now;
     const isMoment = now - since < MOMENT_MS;
     if (!run.isChecked && !isMoment) this.#checkStart(device, run);
-    if (!work) return;
-
-    // Hearing a work in two places at once may go either way.
-    const unsavedSince = Math.max(since + MOMENT_MS, now - REPEATED_MS);
-    const isShared =
-      this.places.of(person, work).some((one) => one.device !== device.name && one.endAt > unsavedSince) ||
-      [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
-    const savedAt = isMoment ? -Infinity : ending === 'cut' || isShared ? unsavedSince : now;
+    if (!work || (isMoment && ending === 'stopped')) return;
 
     const range = { fromMs: run.offsetMs, toMs: this.#offsetIn(run) };
-    if (!isMoment || ending !== 'stopped')
-      this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false });
+    const savedAt = isMoment ? -Infinity : this.#savedAt(device, run, ending);
+    this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false, isResent: ending === 'closed' });
+  }
+
+  /** The time up to which a run must have been saved. */
+  #savedAt(device: Device, { person, song, origin }: Run, ending: Ending): Millis {
+    const now = this.#now;
+    const work = workOf(song) as Work;
+    const reportedAt = Math.max(origin.at + MOMENT_MS, now - REPEATED_MS);
+
+    // Hearing a work in two places at once may go either way.
+    const isRival = ({ device: name, endAt, isChoice }: Stretch): boolean =>
+      isChoice
+        ? name !== device.name && endAt > reportedAt
+        : !origin.devices.includes(name) && endAt > reportedAt - MOMENT_MS;
+    const isShared =
+      this.places.of(person, work).some(isRival) ||
+      [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
+    if (isShared) return reportedAt - 2 * MOMENT_MS;
+
+    // When computers meet, another version of a queue can take a device's music away. That is like a crash.
+    const isAsked = !this.#haveComputersChanged && now - this.#disturbedAt <= NEWS_MS;
+    return ending === 'cut' || (ending === 'stopped' && !isAsked) ? reportedAt : now;
   }
 
   #checkStart(device: Device, run: Run): void {
@@ -217,7 +252,7 @@ export class Oracle {
     if (!work) return;
 
     this.checks.places += 1;
-    this.checkPlace(device, person, work, startMs);
+    this.checkPlace(device, { person, work, aheadMs: run.mayBeHeldUp ? HELD_UP_MS : 0 }, startMs);
   }
 
   /** Compares what follows a song with what was shown, unless something has happened in between. */
@@ -235,7 +270,10 @@ export class Oracle {
       const next = (device.sound?.isPlaying && device.sound.song) || null;
       const played = `after ${song.title}, ${device.name} plays ${next?.title ?? 'nothing'}`;
       if (shown !== undefined) this.checks.queues += 1;
-      if (shown !== undefined && shown !== next) fail(`${played}, but the queue showed ${shown?.title ?? 'nothing'}`);
+      // A book that comes after something else continues in whichever file has the place.
+      const entered = shown && workOf(shown) !== workOf(song) ? workOf(shown) : undefined;
+      const isShown = shown === undefined || shown === next || (next && entered?.files.includes(next));
+      if (!isShown) fail(`${played}, but the queue showed ${shown?.title ?? 'nothing'}`);
 
       if (hidden.some((one) => starterOf(one) === starterOf(song))) this.checks.hidden += 1;
       if (next && hidden.includes(next)) fail(`${played}, which is hidden`);

@@ -28,6 +28,8 @@ export interface Stretch extends Range {
   readonly isChoice: boolean;
   /** The stretches that it has to beat even if clocks are wrong. */
   readonly knew: Knowledge;
+  /** True if its page sends it again when it is next opened. With wrong clocks, it may then seem to be the latest. */
+  readonly isResent?: boolean;
 }
 
 /** The stretches and other facts that a device or computer has learnt of. */
@@ -37,6 +39,8 @@ export interface Question {
   readonly person: Person;
   readonly work: Work;
   readonly known: Knowledge;
+  /** How far beyond the place they may continue. */
+  readonly aheadMs?: Millis;
 }
 
 export class Places {
@@ -57,7 +61,7 @@ export class Places {
     const knownOnes = stretches.filter((one) => known.has(one));
 
     const ranges = stretches.flatMap((stretch): Range[] => {
-      const beating = knownOnes.filter((one) => this.#areClocksRight || one.knew.has(stretch));
+      const beating = knownOnes.filter((one) => this.#areClocksRight || (one.knew.has(stretch) && !stretch.isResent));
       const spareMs = stretch.endAt - Math.max(...beating.map(({ savedAt }) => savedAt));
       if (spareMs < 0) return [];
 
@@ -70,8 +74,8 @@ export class Places {
 
   /** @returns what is wrong with continuing at this offset, if anything */
   faultOf(question: Question, offsetMs: Millis): string | undefined {
-    const { work } = question;
-    const ranges = this.allowed(question);
+    const { work, aheadMs = 0 } = question;
+    const ranges = this.allowed(question).map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + aheadMs }));
     if (ranges.some((range) => includes(range, offsetMs, work))) return undefined;
 
     const expected = ranges.map(({ fromMs, toMs }) => [...new Set([fromMs, toMs].map(clockText))].join(' to '));

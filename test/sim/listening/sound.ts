@@ -3,8 +3,8 @@ import type { Millis } from '../../../lib/time.ts';
 import type { Song } from './music.ts';
 import type { Timers } from './time.ts';
 
-/** `cut` means that the program had no chance to save the place. */
-export type Ending = 'cut' | 'over' | 'stopped';
+/** `cut` means that the program had no chance to save the place, and `closed` that its page was closed. */
+export type Ending = 'closed' | 'cut' | 'over' | 'stopped';
 
 export interface Ears {
   onStart(song: Song, positionMs: Millis): void;

@@ -8,7 +8,7 @@ import { pick } from '../chance.ts';
 import type { Browser } from './browser.ts';
 import type { Computer } from './computer.ts';
 import type { House } from './house.ts';
-import { clockText, library, listOf, offsetOf, type Person, type Song, songWith, type Work, workOf } from './music.ts';
+import { clockText, library, listOf, offsetOf, type Person, type Song, songWith, type Work, workOf, WORKS } from './music.ts';
 import type { Range } from './places.ts';
 
 /** The browser, the computer and the music app's user that an action is tried with. */
@@ -220,6 +220,22 @@ const hasJukebox = ({ house, computer }: Scene): boolean => house.reachesSpeaker
 const sayInApp = ({ house, computer, appUser }: Scene, what: string): void =>
   house.note(`${appUser}'s app on ${computer.name}: ${what}`);
 
+/** A music app plays by itself, and only tells a computer where it has stopped. */
+export async function listenInApp(scene: Scene, work: Work): Promise<void> {
+  const { house, random, computer, appUser } = scene;
+  const song = pick(random, work.files);
+  const positionMs = somePosition(random, song);
+  const who = profileNamed(appUser);
+  const isQueue = random() < 0.5;
+  sayInApp(scene, `saves ${isQueue ? 'its queue' : 'a bookmark'} at ${clockText(positionMs)} of ${song.title}`);
+
+  const queue = { songs: work.files.map(({ id }) => id), index: work.files.indexOf(song), positionMs, playing: false };
+  const place = { recording: recordingOf(song.id, library)!, positionMs };
+  if (isQueue) await computer.remote.save({ who, device: APPS }, queue);
+  else await computer.people((people) => saveProgress(who, { people, library }, (progress) => progress.add(place)));
+  house.oracle.chose(computer, appUser, work, pointIn(song, positionMs));
+}
+
 const IN_APP: Record<string, Action> = {
   set: {
     weight: 3,
@@ -251,21 +267,7 @@ const IN_APP: Record<string, Action> = {
   listen: {
     weight: 3,
     isPossible: ({ computer }) => computer.isUp,
-    async run(scene) {
-      const { house, random, computer, appUser } = scene;
-      const songs = listOf(pick(random, ['book', 'book', 'podcast', 'set'] as const));
-      const song = pick(random, songs);
-      const positionMs = somePosition(random, song);
-      const who = profileNamed(appUser);
-      const isQueue = random() < 0.5;
-      sayInApp(scene, `saves ${isQueue ? 'its queue' : 'a bookmark'} at ${clockText(positionMs)} of ${song.title}`);
-
-      const queue = { songs: songs.map(({ id }) => id), index: songs.indexOf(song), positionMs, playing: false };
-      const place = { recording: recordingOf(song.id, library)!, positionMs };
-      if (isQueue) await computer.remote.save({ who, device: APPS }, queue);
-      else await computer.people((people) => saveProgress(who, { people, library }, (progress) => progress.add(place)));
-      house.oracle.chose(computer, appUser, workOf(song)!, pointIn(song, positionMs));
-    },
+    run: (scene) => listenInApp(scene, pick(scene.random, WORKS)),
   },
   hide: {
     weight: 4,

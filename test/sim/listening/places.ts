@@ -75,16 +75,18 @@ export class Places {
   /** @returns what is wrong with continuing at this offset, if anything */
   faultOf(question: Question, offsetMs: Millis): string | undefined {
     const { work, aheadMs = 0 } = question;
-    const ranges = this.allowed(question).map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + aheadMs }));
-    if (ranges.some((range) => includes(range, offsetMs, work))) return undefined;
+    const ranges = this.allowed(question);
+    if (ranges.some((range) => includes(range, offsetMs, { work, aheadMs }))) return undefined;
 
     const expected = ranges.map(({ fromMs, toMs }) => [...new Set([fromMs, toMs].map(clockText))].join(' to '));
     return `at ${clockText(offsetMs)} of ${work.name}, instead of ${[...new Set(expected)].join(' or ')}`;
   }
 }
 
-function includes({ fromMs, toMs }: Range, offsetMs: Millis, work: Work): boolean {
-  if (offsetMs >= fromMs - TOLERANCE_MS && offsetMs <= toMs + TOLERANCE_MS) return true;
+type Slack = Pick<Question, 'aheadMs' | 'work'>;
+
+function includes({ fromMs, toMs }: Range, offsetMs: Millis, { work, aheadMs = 0 }: Slack): boolean {
+  if (offsetMs >= fromMs - TOLERANCE_MS && offsetMs <= toMs + aheadMs + TOLERANCE_MS) return true;
   if (offsetMs <= TOLERANCE_MS && fromMs <= FALSE_START_MS + TOLERANCE_MS) return true;
 
   // After the credits comes the next file, and a finished work starts over.

@@ -2,9 +2,9 @@
 import { integerBetween, type Random } from '../../../lib/random.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { chance, pick } from '../chance.ts';
-import { type Action, ACTIONS, type Scene } from './actions.ts';
+import { type Action, ACTIONS, listenInApp, type Scene } from './actions.ts';
 import { House } from './house.ts';
-import { PEOPLE } from './music.ts';
+import { PEOPLE, WORKS } from './music.ts';
 import type { Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
 import { inVirtualTime, Time } from './time.ts';
@@ -30,7 +30,17 @@ function someAction(scene: Scene): Action | undefined {
 async function live(house: House, random: Random): Promise<void> {
   const { time, computers, browsers } = house;
   const marks: Scene['marks'] = new Map();
+  const someScene = (): Scene => {
+    const cast = { browser: pick(random, browsers), computer: pick(random, computers), appUser: pick(random, PEOPLE) };
+    return { house, random, marks, ...cast };
+  };
+
   for (const computer of computers) house.start(computer);
+  // Most works are half heard already, the first episode more recently than the second.
+  for (const work of WORKS.toReversed()) {
+    if (random() < 0.7) await listenInApp({ ...someScene(), appUser: 'Anna' }, work);
+    await time.pass(1_000);
+  }
   for (const browser of browsers) house.open(browser);
   await time.pass(SETTLE_MS);
 
@@ -38,8 +48,7 @@ async function live(house: House, random: Random): Promise<void> {
     await house.check();
     if (house.fault) return;
 
-    const cast = { browser: pick(random, browsers), computer: pick(random, computers), appUser: pick(random, PEOPLE) };
-    const scene = { house, random, marks, ...cast };
+    const scene = someScene();
     await someAction(scene)?.run(scene);
     await time.pass(SETTLE_MS + 1_000 * integerBetween(random, 0, random() < 0.25 ? 100 : 15));
   }

@@ -1,10 +1,10 @@
 // The quick run of the simulation of listening. `npm run listening` plays any range of seeds.
 import t from 'tap';
-import { isLong } from '../../fixtures/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { bundlePage } from '../../sim/listening/page.ts';
 import { describeFailure, playStory } from '../../sim/listening/story.ts';
 
-const SEEDS = Array.from({ length: isLong ? 300 : 10 }, (_, i) => 11 + i);
+const SEEDS = Array.from({ length: effort({ short: 12, long: 300 }) }, (_, i) => 1 + i);
 
 t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
   const loadPage = await bundlePage();

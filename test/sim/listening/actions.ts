@@ -8,7 +8,18 @@ import { pick } from '../chance.ts';
 import type { Browser } from './browser.ts';
 import type { Computer } from './computer.ts';
 import type { House } from './house.ts';
-import { clockText, library, listOf, offsetOf, type Person, type Song, songWith, type Work, workOf, WORKS } from './music.ts';
+import {
+  clockText,
+  library,
+  listOf,
+  offsetOf,
+  type Person,
+  type Song,
+  songWith,
+  type Work,
+  workOf,
+  WORKS,
+} from './music.ts';
 import type { Range } from './places.ts';
 
 /** The browser, the computer and the music app's user that an action is tried with. */
@@ -138,6 +149,14 @@ const IN_BROWSER: Record<string, Action> = {
       say(scene, `seeks to ${clockText(positionMs)} of ${song.title}`);
       scene.browser.web.seek(positionMs / 1_000);
       scene.house.oracle.chose(scene.browser, scene.browser.person, workOf(song)!, pointIn(song, positionMs));
+    },
+  },
+  nextEpisode: {
+    weight: 15,
+    isPossible: (scene) => currentOf(scene) === listOf('podcast')[0],
+    run(scene) {
+      say(scene, 'goes to the next episode');
+      scene.browser.web.skipForward();
     },
   },
   step: {

@@ -227,15 +227,16 @@ export class Oracle {
     const work = workOf(song) as Work;
     const reportedAt = Math.max(origin.at + MOMENT_MS, now - REPEATED_MS);
 
-    // Hearing a work in two places at once may go either way.
+    // Hearing a work in two places at once may go either way. Moving the music can put a report off by a minute.
+    const rivalsSince = Math.max(origin.at + MOMENT_MS, now - 2 * REPEATED_MS);
     const isRival = ({ device: name, endAt, isChoice }: Stretch): boolean =>
       isChoice
-        ? name !== device.name && endAt > reportedAt
-        : !origin.devices.includes(name) && endAt > reportedAt - MOMENT_MS;
+        ? name !== device.name && endAt > rivalsSince
+        : !origin.devices.includes(name) && endAt > rivalsSince - MOMENT_MS;
     const isShared =
       this.places.of(person, work).some(isRival) ||
       [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
-    if (isShared) return reportedAt - 2 * MOMENT_MS;
+    if (isShared) return rivalsSince - 2 * MOMENT_MS;
 
     // When computers meet, another version of a queue can take a device's music away. That is like a crash.
     const isAsked = !this.#haveComputersChanged && now - this.#disturbedAt <= NEWS_MS;

@@ -130,10 +130,31 @@ export class Progress {
       marked.push(recording);
       const next = oldestFirst[i + 1];
       if (next?.isFinished === mark && next.lateByMs === lateByMs) continue;
+      const elsewhere = this.#placesOutside(marked);
       if (mark) this.#markFinished(marked, lateByMs);
       else this.#markUnfinished(marked, lateByMs);
+      for (const part of elsewhere) this.#keepPlaceIn(part);
       marked = [];
     }
+  }
+
+  /** The other files that were heard last in the books of these recordings. Marking a chapter isn't listening to it. */
+  #placesOutside(recordings: readonly Recording[]): Recording[] {
+    const ids = new Set(recordings.map(({ id }) => id));
+    const books = new Map(recordings.map((one) => [bookKeyOf(one), one]));
+    return [...books.values()].flatMap((one) => {
+      const stamp = ({ id }: Recording): WallClock => stampOf(this.marksOf(id));
+      const last = this.#sharingPlaceWith(one).reduce((a, b) => (stamp(b) >= stamp(a) ? b : a), one);
+      return ids.has(last.id) ? [] : last;
+    });
+  }
+
+  /** Gives a bookmark the greatest stamp in its book again. */
+  #keepPlaceIn(part: Recording): void {
+    const marks = this.marksOf(part.id);
+    const bookmark = openBookmark(marks);
+    if (bookmark && bookmark.at < this.#stampsOf(part).greatest)
+      this.#change(part, { ...marks, bookmark: { ...bookmark, at: this.#stamp(part, 0) } });
   }
 
   /** Mark as finished. The recordings share one stamp, by which `#markUnfinished` knows them again. */

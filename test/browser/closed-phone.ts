@@ -99,28 +99,36 @@ t.test('a phone continues where the book was heard last', { ...withChromium }, a
     t.same(...(await eventually(async () => (await call('queues'))[0].length, TITLES.length)));
   });
 
-  await t.test('away from home, Downloads continues the book after other music', async (t) => {
-    await pause();
-    await eventually(async () => (await call('queues'))[0].playing, false);
-    await listenAtHome('Estuary', 30_000);
-    await phone.page.locator('.playing-song').getByText('Estuary').waitFor();
-    await eventually(() => phone.page.evaluate('JSON.parse(localStorage.bookmarks).all[0].resumeMs'), 30_000);
-    phone.link.set('refuse');
-    await phone.page.locator('.no-answer').waitFor({ state: 'attached' });
-    await play(SALT.name, 'Low Tide');
+  await t.test(
+    'away from home, Downloads continues the book after other music and a mark on another chapter',
+    async (t) => {
+      await pause();
+      await eventually(async () => (await call('queues'))[0].playing, false);
+      await listenAtHome('Estuary', 30_000);
+      await phone.page.locator('.playing-song').getByText('Estuary').waitFor();
+      await eventually(() => phone.page.evaluate('JSON.parse(localStorage.bookmarks).all[0].resumeMs'), 30_000);
+      phone.link.set('refuse');
+      await phone.page.locator('.no-answer').waitFor({ state: 'attached' });
+      await play(SALT.name, 'Low Tide');
 
-    await phone.go('/downloads');
-    const row = phone.page.locator('main li', { hasText: BOOK.name });
-    t.equal(await row.getByRole('button', { name: 'Shuffle' }).count(), 0);
-    await row.getByRole('button', { name: 'Play', exact: true }).tap();
-    await phone.hears('Estuary');
-    await pause();
+      await phone.go(house.albumPath(BOOK.name));
+      await phone.page.locator('main').getByRole('button', { name: 'More options for Anchor' }).tap();
+      await phone.page.getByRole('menuitem', { name: 'Mark as finished' }).tap();
 
-    phone.link.set('pass');
-    const latest = async () => (await call(`bookmarks?profile=${LISTENER}`)).bookmarks[0].positionMs > 30_000;
-    await eventually(latest, true);
-    t.equal(await place(), 'Estuary 0.5');
-  });
+      await phone.go('/downloads');
+      const row = phone.page.locator('main li', { hasText: BOOK.name });
+      t.equal(await row.getByRole('button', { name: 'Shuffle' }).count(), 0);
+      t.match(await row.textContent(), /Downloaded · [12] min left/);
+      await row.getByRole('button', { name: 'Play', exact: true }).tap();
+      await phone.hears('Estuary');
+      await pause();
+
+      phone.link.set('pass');
+      const latest = async () => (await call(`bookmarks?profile=${LISTENER}`)).bookmarks[0].positionMs > 30_000;
+      await eventually(latest, true);
+      t.equal(await place(), 'Estuary 0.5');
+    },
+  );
 
   t.same(phone.errors, []);
 });

@@ -196,6 +196,28 @@ t.test('ordinary songs and parties start at 0, and save nothing', async (t) => {
   t.same([people.bookmarks.of(ANNA.profile).length, people.bookmarks.of(PARTY.profile)], [1, []]);
 });
 
+t.test('marking another chapter leaves the place in a book, and marking its own moves on', async (t) => {
+  const { remote, change, placeIn, queueOn, pass } = listening(t);
+  const mark = (title: string, isFinished: boolean) =>
+    remote.savePlaces(ANNA, { places: [{ song: idOf(title), positionMs: 0, isFinished }] });
+  await change(PHONE, { songs: BOOK, index: 0, positionMs: MINUTE_MS, playing: false });
+  await change(PHONE, { index: 1, positionMs: 2 * MINUTE_MS, playing: false });
+
+  for (const title of ['One', 'Three'])
+    for (const isFinished of [true, false]) {
+      pass(MINUTE_MS);
+      await mark(title, isFinished);
+      t.same([await placeIn('One'), await queueOn(PHONE)], ['Two 120', 'Two 120'], `${title}: ${isFinished}`);
+    }
+
+  await change(PHONE, { index: 2, positionMs: 0 });
+  await change(PHONE, { index: 1, positionMs: 2 * MINUTE_MS });
+  await mark('Two', true);
+  t.equal(await placeIn('One'), 'Three 0');
+  await mark('Two', false);
+  t.equal(await placeIn('One'), 'Two 120');
+});
+
 t.test("a music app's queue saves a place only when its position has changed", async (t) => {
   const { remote, report, placeIn, queueOn, pass } = listening(t);
   const save = (index: number, positionMs: number) =>

@@ -78,7 +78,9 @@ function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
           icon="more"
           label={songMenu.moreAbout(title)}
           aria-haspopup="menu"
-          onClick={(event) => openMenu(event, title, songMenuOf([song], finishedItems([song], isFinished)))}
+          onClick={(event) =>
+            openMenu(event, title, songMenuOf([song], finishedItems([song], isFinished, list.tracks)))
+          }
         />
       )}
     </div>

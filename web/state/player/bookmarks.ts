@@ -153,10 +153,11 @@ export async function savePlaces(places: readonly Omit<Place, 'at'>[], songs: re
   for (const place of places) offline.places?.add({ ...place, at });
 }
 
-export const setFinished = (songs: readonly SongJson[], finished: boolean): Promise<void> =>
+/** @param book all files of their book, which keeps its place if that is in another file */
+export const setFinished = (songs: readonly SongJson[], finished: boolean, book = songs): Promise<void> =>
   savePlaces(
     songs.filter(isResumable).map(({ id }) => ({ song: id, positionMs: 0, isFinished: finished })),
-    songs,
+    book,
   );
 
 /** An effect that calls this follows the changes. */

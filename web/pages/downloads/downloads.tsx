@@ -13,7 +13,7 @@ import { withChanges } from '../../state/downloads/library/playlists.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
 import type { Download } from '../../storage/downloads.ts';
-import { isBook } from '../../state/library/book-progress.ts';
+import { isBook, listeningMs, progressOf as progressInBook } from '../../state/library/book-progress.ts';
 import { PlayButton, PlayButtons } from '../../widgets/library/play-button.tsx';
 import './downloads.css';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
@@ -26,15 +26,21 @@ import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 
 const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
 
+/** The time left in a book that the listener is in the middle of, or else its whole length. */
+function lengthOfBook({ songs }: Download): string {
+  const { isBegun, leftMs } = progressInBook(songs);
+  if (isBegun && leftMs > 0) return common.timeLeft(listeningMs(leftMs));
+  return common.length(songs.reduce((sum, song) => sum + song.durationMs, 0));
+}
+
 function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
   const { done, failed, total } = progressOf(list);
   const source = { href: list.href, name: list.name };
   const isOneBook = list.href.startsWith('/albums/') && isBook(list.songs);
   const playing = { isInRow: true, source, disabled: done === 0 };
   const play = (isShuffled: boolean): void => playSongs(list.songs, { source, isShuffled });
-  const size = isOneBook
-    ? common.length(list.songs.reduce((sum, song) => sum + song.durationMs, 0))
-    : common.songs(total);
+  const size = isOneBook ? lengthOfBook(list) : common.songs(total);
+
   const remove = async (): Promise<void> => {
     await active.remove(list.href);
     showToast(words.removed, isConnected.peek() && !list.isGone ? () => active.add(source) : undefined);

@@ -23,7 +23,7 @@ const offLabel = (atMs: number | null): string =>
   atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - networkNow()) / 60_000))));
 
 const atEndItem = (): MenuItem => ({
-  icon: 'song',
+  icon: isBook.value ? 'book' : 'song',
   text: isBook.value ? words.afterChapter : words.afterSong,
   worksOffline: true,
   act: () => setSleep(isBook.peek() ? { afterChapter: true } : { afterSong: true }),

@@ -40,11 +40,12 @@ export class House {
     const onError = (error: unknown): void => this.fail((error as Error).stack ?? messageOf(error));
     this.time = time;
 
-    this.computers = ['computer A', 'computer B'].map((name) => {
+    this.computers = ['computer A', 'computer B'].map((name, i) => {
       const computer: Computer = new Computer({
         name,
         time,
-        clockErrorMs: areClocksRight ? 0 : this.#clockError(random, name),
+        // Two clocks never agree to the millisecond.
+        clockErrorMs: 7 * i + (areClocksRight ? 0 : this.#clockError(random, name)),
         others: () => (computer.isUp ? this.#linked.filter((one) => one !== computer) : []),
         delayMs: () => integerBetween(delays, 1, 30) * 20,
         onError,
@@ -150,7 +151,7 @@ export class House {
       for (const song of ALL_SONGS.filter(starterOf)) {
         const times = counts.find((one) => one.song === song.id)?.times ?? 0;
         const isStarter = starterOf(song) === person;
-        const heard = isStarter ? (this.oracle.heardWhole.get(song) ?? 0) : 0;
+        const heard = isStarter ? (this.oracle.heardWhole.get(song)?.size ?? 0) : 0;
 
         this.oracle.checks.plays += heard;
         if (isStarter ? times < heard : times > 0)

@@ -64,8 +64,8 @@ export interface OracleOptions {
 
 export class Oracle {
   readonly places: Places;
-  /** How often each song was heard from its start to its end. */
-  readonly heardWhole = new Map<Song, number>();
+  /** The times at which each song began, if it was heard to its end. Two that begin at once are one play. */
+  readonly heardWhole = new Map<Song, Set<Millis>>();
   /** How often each invariant was put to the test. */
   readonly checks = { places: 0, queues: 0, hidden: 0, plays: 0 };
   readonly #options: OracleOptions;
@@ -205,7 +205,7 @@ export class Oracle {
     this.#ended.set(device, { ...run, offsetMs: this.#offsetIn(run), at: this.#now });
 
     const isWhole = ending === 'over' && run.startMs < MOMENT_MS && starterOf(run.song);
-    if (isWhole) this.heardWhole.set(run.song, (this.heardWhole.get(run.song) ?? 0) + 1);
+    if (isWhole) this.heardWhole.set(run.song, (this.heardWhole.get(run.song) ?? new Set<Millis>()).add(run.since));
   }
 
   #noteHeard(device: Device, run: Run, ending: Ending): void {

@@ -217,7 +217,7 @@ for (const [how, goOn] of Object.entries({
 }
 
 t.test('Mark as finished can be taken back away from home', async (t) => {
-  const { web, stored } = await playing(t, BOOK, { seconds: 100 });
+  const { web } = await playing(t, BOOK, { seconds: 100 });
   web.toggle();
   await pass();
   for (const isFinished of [true, false]) {
@@ -227,7 +227,8 @@ t.test('Mark as finished can be taken back away from home', async (t) => {
   }
   web.isConnected.value = true;
   await pass(2_000);
-  t.match(await stored(), { positionMs: 101_000 });
+  await web.syncBookmarks();
+  t.equal(web.progressIn(BOOK).resumeMsOf(web.toRecording(BOOK[0])), 101_000);
 });
 
 t.test('a queue that runs out away from home shows the place in its first episode', async (t) => {

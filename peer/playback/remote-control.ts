@@ -236,7 +236,9 @@ function queuesLosingDevices(
   const followed = queuesByDevice(all);
   const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
-  return others.map((one) => [one, taken]);
+  // Nobody has heard a queue whose devices were all following others.
+  const isHeard = (one: OwnedQueue): boolean => devicesOf(one).some((id) => followed.get(id) === one);
+  return others.map((one) => [isHeard(one) ? one : { ...one, queue: { ...one.queue, playing: false } }, taken]);
 }
 
 /** Takes devices out of a queue. It keeps playing on its other devices, and pauses if it has none left. */

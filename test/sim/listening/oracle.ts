@@ -4,7 +4,7 @@
 // 3. A play counts for the person who started it.
 import type { Millis } from '../../../lib/time.ts';
 import { clockText, offsetOf, type Person, type Song, starterOf, type Work, workOf } from './music.ts';
-import { type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';
+import { FALSE_START_MS, type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';
 import { type Ears, type Ending, ENDING_MS, type Sound } from './sound.ts';
 import type { Time } from './time.ts';
 
@@ -222,10 +222,12 @@ export class Oracle {
   }
 
   /** The time up to which a run must have been saved. */
-  #savedAt(device: Device, { person, song, origin }: Run, ending: Ending): Millis {
+  #savedAt(device: Device, { person, song, origin, startMs }: Run, ending: Ending): Millis {
     const now = this.#now;
     const work = workOf(song) as Work;
-    const reportedAt = Math.max(origin.at + MOMENT_MS, now - REPEATED_MS);
+    // The beginning of a work needn't be saved before the first report.
+    const isUnreported = startMs < FALSE_START_MS && now - origin.at < REPEATED_MS;
+    const reportedAt = isUnreported ? -Infinity : Math.max(origin.at + MOMENT_MS, now - REPEATED_MS);
 
     // Hearing a work in two places at once may go either way. Moving the music can put a report off by a minute.
     const rivalsSince = Math.max(origin.at + MOMENT_MS, now - 2 * REPEATED_MS);

@@ -6,7 +6,7 @@ import { clockText, lengthOf, type Person, type Work } from './music.ts';
 /** Covers the time that requests take. */
 const TOLERANCE_MS: Millis = 3_000;
 /** Hearing less than this of a work is a false start, which needn't be saved. */
-const FALSE_START_MS: Millis = 10_000;
+export const FALSE_START_MS: Millis = 10_000;
 /** Moving on during this share of a file's end, up to 30 s, finishes the file. */
 const CREDITS = { share: 0.05, ms: 30_000 };
 

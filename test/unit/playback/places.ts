@@ -102,6 +102,17 @@ t.test('nothing counts as heard in a queue that was started without a device', a
   t.equal(await placeIn('One'), 'One 60');
 });
 
+t.test('nothing counts as heard in a queue whose device follows another', async (t) => {
+  const { play, change, pass, placeIn } = listening(t);
+  await play(KITCHEN, { songs: BOOK, positionMs: MINUTE_MS });
+  await change(KITCHEN, { playing: false });
+  await change(PHONE, { songs: [idOf('Song')], playing: true, devices: [KITCHEN] });
+  await change(KITCHEN, { playing: true });
+  pass(40_000);
+  await change(PHONE, { playing: true, devices: [KITCHEN] });
+  t.equal(await placeIn('One'), 'One 60');
+});
+
 t.test('a position that was only counted on loses against what a returning phone has heard', async (t) => {
   for (const isReportedFirst of [true, false]) {
     const { play, change, pass, placeIn, report } = listening(t);

@@ -65,7 +65,7 @@ export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOpt
     recording: song && toRecording(song),
     positionMs: fromSeconds * 1000,
     playing: isPlaying.peek(),
-    isHeard: isOwn,
+    isHeard: isOwn && playsHere.peek(),
   };
   const context = { progress, recordingOf: (entry: queues.Entry) => toRecording(entry.song) };
   const { index, reached, elsewhere, ...start } = movePlayhead(before, { list, cause, positionMs, playing }, context);

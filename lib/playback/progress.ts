@@ -96,8 +96,9 @@ export class Progress {
     // Only a book needs a bookmark to say which of its files is the current one.
     if (isFalseStart && !isOver && recording.kind === 'long' && !openBookmark(marks)) return;
 
-    // A counted place may not have been heard, so it only has to beat the report that it was counted from.
-    const at = this.#stamp(recording, countedFromMs === undefined ? this.#now - (lateByMs ?? 0) : 0);
+    // A counted place may not have been heard, so it gets the time of the report that it was counted from.
+    const ageMs = lateByMs ?? Math.max(0, positionMs - (countedFromMs ?? positionMs));
+    const at = this.#stamp(recording, this.#now - ageMs);
     if (isOver) {
       this.#change(recording, { ...marks, finishedAt: at, bookmark: place.isJump ? marks.bookmark : undefined });
       const goesOn = this.#sharingPlaceWith(recording).at(-1)?.id !== recording.id;

@@ -125,6 +125,15 @@ t.test('a position that was only counted on loses against what a returning phone
   }
 });
 
+t.test('a place that was counted on from the start beats what a phone had heard before that start', async (t) => {
+  const { play, change, pass, placeIn, report } = listening(t);
+  await play(KITCHEN, { songs: [idOf('Set')] });
+  pass(20_000);
+  await change(KITCHEN, { songs: [idOf('Song')] });
+  await report('Set', END_MS, 30_000);
+  t.equal(await placeIn('Set'), 'Set 20');
+});
+
 t.test('a paused queue is wherever its owner has listened since, and resumes there', async (t) => {
   const { play, change, placeIn, queueOn, pass } = listening(t);
   await play(PHONE, { songs: BOOK, positionMs: MINUTE_MS });

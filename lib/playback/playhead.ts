@@ -106,14 +106,17 @@ export function movePlayhead<Entry extends Listed>(
   const start: Start =
     !decided || (hasGoneOn && decided.index === list.index && !decided.positionMs) ? asReported : decided;
 
-  // 3. Name the place that it has reached. A list that is only loaded, or moves on while paused, reaches none.
+  // 3. Name the place that it has reached. Starting at the saved place reaches none, because nothing has been heard
+  //    yet, and neither does a list that is only loaded.
   const { elsewhere } = start;
   const recording = (playing && elsewhere?.parts[0]) || recordingAt(start.index);
   const positionMs = playing && elsewhere ? elsewhere.positionMs : start.positionMs;
   const isNextPart = arrival?.kind === 'follows' && areOneBook(before.recording, recording);
-  const isChoice = arrival === undefined ? move.positionMs !== undefined : arrival.kind === 'chosen' && !isNewList;
-  if (!recording || !(isChoice || isNextPart || (playing && arrival !== undefined)))
-    return { ...start, reached: undefined };
+  const isStart = arrival !== undefined && (playing || (arrival.kind === 'chosen' && !isNewList));
+  const isOtherPart =
+    isStart && recording?.kind === 'part' && progress?.continuationOf(recording)?.recording.id !== recording.id;
+  const isGiven = arrival === undefined && move.positionMs !== undefined;
+  if (!recording || !(isGiven || isNextPart || isOtherPart)) return { ...start, reached: undefined };
 
   const isElsewhere = isOther || Math.abs(positionMs - before.positionMs) > START_MS;
   const isJump = isElsewhere && (arrival === undefined || arrival.kind === 'chosen' || (isNextPart && !isEnding));

@@ -101,6 +101,7 @@ export class Progress {
     const at = this.#stamp(recording, this.#now - ageMs);
     if (isOver) {
       this.#change(recording, { ...marks, finishedAt: at, bookmark: place.isJump ? marks.bookmark : undefined });
+      if (before?.recording.id === recording.id) this.#beginPartAfter(recording);
       const goesOn = this.#sharingPlaceWith(recording).at(-1)?.id !== recording.id;
       if (goesOn) this.#spots.set(bookKeyOf(recording), { recording, positionMs: recording.durationMs });
       return;
@@ -137,6 +138,15 @@ export class Progress {
       for (const part of elsewhere) this.#keepPlaceIn(part);
       marked = [];
     }
+  }
+
+  /** A book goes on at the start of its next file, whatever was heard of that file before. */
+  #beginPartAfter(recording: Recording): void {
+    const parts = this.#sharingPlaceWith(recording);
+    const next = parts[parts.findIndex(({ id }) => id === recording.id) + 1];
+    const marks = next && this.marksOf(next.id);
+    if (next && marks && stampOf(marks) >= 0)
+      this.#change(next, { ...marks, bookmark: { positionMs: 0, at: this.#stamp(next, 0) } });
   }
 
   /** The other files that were heard last in the books of these recordings. Marking a chapter isn't listening to it. */

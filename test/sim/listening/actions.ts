@@ -153,7 +153,8 @@ const IN_BROWSER: Record<string, Action> = {
   },
   nextEpisode: {
     weight: 15,
-    isPossible: (scene) => currentOf(scene) === listOf('podcast')[0],
+    isPossible: (scene) =>
+      currentOf(scene) === listOf('podcast')[0] && scene.browser.web.queue.value.entries.length > 1,
     run(scene) {
       say(scene, 'goes to the next episode');
       scene.browser.web.skipForward();

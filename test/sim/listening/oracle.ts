@@ -4,7 +4,7 @@
 // 3. A play counts for the person who started it.
 import type { Millis } from '../../../lib/time.ts';
 import { clockText, offsetOf, type Person, type Song, starterOf, type Work, workOf } from './music.ts';
-import { FALSE_START_MS, type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';
+import { type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';
 import { type Ears, type Ending, ENDING_MS, type Sound } from './sound.ts';
 import type { Time } from './time.ts';
 
@@ -15,6 +15,8 @@ const REPEATED_MS: Millis = 63_000;
 /** A command that was held up while the computers were apart arrives with the time since then counted as played. After
  *  this long without a report, its queue counts as paused. */
 const HELD_UP_MS: Millis = 90_000;
+/** A page that another computer has stopped still counts as playing on its former one, until its connection ends. */
+const UNNOTICED_MS: Millis = 15_000;
 /** The time in which news reaches everyone who is connected. */
 const NEWS_MS: Millis = 5_000;
 
@@ -164,7 +166,9 @@ export class Oracle {
   #add(device: Knower, fields: Omit<Stretch, 'device' | 'knew'>): void {
     const { computer } = device;
     // A late place is refused if a wrong clock has stamped an earlier one ahead of it, so it needn't beat any.
-    const knew = new Set(computer ? [...this.knownTo(computer), ...(this.#unsent.get(device) ?? [])] : []);
+    const hasStayed = (device.computersSince?.(this.#now - 2 * REPEATED_MS) ?? []).every((one) => one === computer);
+    const onTheirWay = hasStayed ? (this.#unsent.get(device) ?? []) : [];
+    const knew = new Set(computer ? [...this.knownTo(computer), ...onTheirWay] : []);
     const stretch = { ...fields, device: device.name, knew: knew as Knowledge };
     if (computer) knew.add(stretch);
 
@@ -218,16 +222,17 @@ export class Oracle {
 
     const range = { fromMs: run.offsetMs, toMs: this.#offsetIn(run) };
     const savedAt = isMoment ? -Infinity : this.#savedAt(device, run, ending);
-    this.#add(device, { ...range, person, work, endAt: now, savedAt, isChoice: false, isResent: ending === 'closed' });
+    const countedMs = ending === 'stopped' && this.#haveComputersChanged ? UNNOTICED_MS : 0;
+    const isResent = ending === 'closed';
+    this.#add(device, { ...range, person, work, endAt: now, savedAt, countedMs, isChoice: false, isResent });
   }
 
   /** The time up to which a run must have been saved. */
-  #savedAt(device: Device, { person, song, origin, startMs }: Run, ending: Ending): Millis {
+  #savedAt(device: Device, { person, song, origin }: Run, ending: Ending): Millis {
     const now = this.#now;
     const work = workOf(song) as Work;
-    // The beginning of a work needn't be saved before the first report.
-    const isUnreported = startMs < FALSE_START_MS && now - origin.at < REPEATED_MS;
-    const reportedAt = isUnreported ? -Infinity : Math.max(origin.at + MOMENT_MS, now - REPEATED_MS);
+    // Nothing has to be saved before the first report.
+    const reportedAt = now - origin.at < REPEATED_MS ? -Infinity : now - REPEATED_MS;
 
     // Hearing a work in two places at once may go either way. Moving the music can put a report off by a minute.
     const rivalsSince = Math.max(origin.at + MOMENT_MS, now - 2 * REPEATED_MS);
@@ -238,11 +243,11 @@ export class Oracle {
     const isShared =
       this.places.of(person, work).some(isRival) ||
       [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
-    if (isShared) return rivalsSince - 2 * MOMENT_MS;
 
     // When computers meet, another version of a queue can take a device's music away. That is like a crash.
     const isAsked = !this.#haveComputersChanged && now - this.#disturbedAt <= NEWS_MS;
-    return ending === 'cut' || (ending === 'stopped' && !isAsked) ? reportedAt : now;
+    const savedAt = ending === 'cut' || (ending === 'stopped' && !isAsked) ? reportedAt : now;
+    return isShared ? Math.min(savedAt, rivalsSince - 2 * MOMENT_MS) : savedAt;
   }
 
   #checkStart(device: Device, run: Run): void {

@@ -6,7 +6,7 @@ import { clockText, lengthOf, type Person, type Work } from './music.ts';
 /** Covers the time that requests take. */
 const TOLERANCE_MS: Millis = 3_000;
 /** Hearing less than this of a work is a false start, which needn't be saved. */
-export const FALSE_START_MS: Millis = 10_000;
+const FALSE_START_MS: Millis = 10_000;
 /** Moving on during this share of a file's end, up to 30 s, finishes the file. */
 const CREDITS = { share: 0.05, ms: 30_000 };
 
@@ -24,6 +24,8 @@ export interface Stretch extends Range {
   readonly endAt: Millis;
   /** Whoever knows of this stretch must not continue at anything that was heard before this time. */
   readonly savedAt: Millis;
+  /** How far beyond its end a computer may have counted on. */
+  readonly countedMs?: Millis;
   /** True for a choice, all of whose range stays possible. */
   readonly isChoice: boolean;
   /** The stretches that it has to beat even if clocks are wrong. */
@@ -65,8 +67,8 @@ export class Places {
       const spareMs = stretch.endAt - Math.max(...beating.map(({ savedAt }) => savedAt));
       if (spareMs < 0) return [];
 
-      const { fromMs, toMs, isChoice } = stretch;
-      return [{ fromMs: isChoice ? fromMs : Math.max(fromMs, toMs - spareMs), toMs }];
+      const { fromMs, toMs, isChoice, countedMs = 0 } = stretch;
+      return [{ fromMs: isChoice ? fromMs : Math.max(fromMs, toMs - spareMs), toMs: toMs + countedMs }];
     });
     const isBegun = knownOnes.some((one) => this.#areClocksRight || one.knew.has(one));
     return isBegun ? ranges : [{ fromMs: 0, toMs: 0 }, ...ranges];

@@ -134,6 +134,23 @@ t.test('a place that was counted on from the start beats what a phone had heard 
   t.equal(await placeIn('Set'), 'Set 20');
 });
 
+t.test('a start that nobody may have heard beats no place that was heard', async (t) => {
+  const { play, pass, placeIn, report } = listening(t);
+  await report('Two', MINUTE_MS);
+  pass(10 * MINUTE_MS);
+  await play(KITCHEN, { songs: BOOK });
+  await report('Three', MINUTE_MS, 5 * MINUTE_MS);
+  t.equal(await placeIn('One'), 'Three 60');
+});
+
+t.test("a file that is heard to its end leads to the next one's start, even if that was begun before", async (t) => {
+  const { placeIn, report } = listening(t);
+  await report('Two', 5 * MINUTE_MS);
+  await report('One', 29 * MINUTE_MS);
+  await report('One', END_MS);
+  t.equal(await placeIn('One'), 'Two 0');
+});
+
 t.test('a paused queue is wherever its owner has listened since, and resumes there', async (t) => {
   const { play, change, placeIn, queueOn, pass } = listening(t);
   await play(PHONE, { songs: BOOK, positionMs: MINUTE_MS });

@@ -20,7 +20,7 @@ import { isResumable, queuePlaces, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import { runLocalSleepTimer } from './local-sleep.ts';
-import { queueSync, reportPosition, saveInBrowser } from './moves.ts';
+import { isAtGuessedPlace, queueSync, reportPosition, saveInBrowser } from './moves.ts';
 import * as now from './now.ts';
 import { keptPlace, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
@@ -122,7 +122,13 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
 
   queueSync.attach(owner);
   for (const update of replay ?? snapshot?.updates ?? []) void queueSync.update(update);
-  reportPosition({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
+
+  const song = current.peek()?.id;
+  const entry = snapshot ? { index: snapshot.index, song } : { entry: list.entries[list.index]?.id, song };
+  // A book that has only just started is loaded and then resumed, which leaves its place to the peers.
+  const isUnheard = isAtGuessedPlace();
+  if (isUnheard) void queueSync.update({ ...entry, positionMs: 0, playing: false, ...NOT_HEARD_NOW });
+  reportPosition({ devices: [device], isUnheard }, snapshot && entry);
   return queueSync.update({ repeat: repeat.peek(), sleep: timer });
 }
 

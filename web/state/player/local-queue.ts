@@ -6,7 +6,7 @@ import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
 import { isTurnedOff } from './explicit.ts';
 import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
-import { moveInQueue, noteHeard, reportPosition, queueSync, saveInBrowser } from './moves.ts';
+import { isAtGuessedPlace, moveInQueue, noteHeard, reportPosition, queueSync, saveInBrowser } from './moves.ts';
 import { current, engine, playTracker, isPlaying, queue, repeat, sleep, showPosition, state } from './now.ts';
 import { unsent } from './place.ts';
 import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
@@ -84,7 +84,7 @@ function whenAway(isDue: () => boolean, work: () => void): void {
 function savePosition(): void {
   unsent.value ??= 'place';
   saveInBrowser();
-  noteHeard();
+  if (!isAtGuessedPlace()) noteHeard();
 }
 
 /** Installs the offline work: saving the position, adding more songs, and skipping stalled ones. */

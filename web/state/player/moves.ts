@@ -1,6 +1,7 @@
 // Records where the player goes: it notes the listener's places, and reports to the peers.
 import { computed, effect } from '@preact/signals';
 import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
+import { START_MS } from '../../../lib/playback/resumable.ts';
 import { handover } from '../../api/machines.ts';
 import { isResumable, notePlaces, progressIn, queuePlaces, syncBookmarks, toRecording } from './bookmarks.ts';
 import { keepPlace } from './place.ts';
@@ -28,6 +29,8 @@ import { applyQueue } from './follow-queue.ts';
 
 const standstill = new StandstillWatch();
 let lastHeardAt = 0;
+/** The position at which this page has continued a book without a computer, which may know of a later place. */
+let guessedSeconds: number | undefined;
 
 export const queueSync = new QueueSync({
   position: placeNow,
@@ -75,8 +78,19 @@ export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOpt
   if (progress) notePlaces(progress, songs, heardAt);
   if (queueSync.isDetached) queuePlaces();
 
+  const isGuess = queueSync.isDetached && positionMs === undefined && (cause === 'none' || cause === 'list');
+  guessedSeconds = isGuess ? start.positionMs / 1000 : undefined;
+
   if (list !== queue.peek() || index !== list.index) queue.value = { ...list, index };
   return start.positionMs / 1000;
+}
+
+/** Whether a book has only just started at this page's own idea of the place. That happens if someone presses Play
+ *  before a page that has been opened has connected. */
+export function isAtGuessedPlace(): boolean {
+  const song = current.peek();
+  const heardMs = (secondsNow() - (guessedSeconds ?? -Infinity)) * 1000;
+  return song !== undefined && isResumable(song) && isPlaying.peek() && heardMs < START_MS;
 }
 
 /** Notes the position that is being heard here, or at which the sound has just stopped. */

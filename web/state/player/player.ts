@@ -81,6 +81,9 @@ export function jumpToPlace({ entry, seconds }: PlaceInQueue): void {
   const list = queue.peek();
   const index = indexOfEntry(list.entries, entry.id);
   const isSameEntry = index === list.index;
+  // Previous at the start of a paused file chooses nothing.
+  if (isSameEntry && !isPlaying.peek() && seconds === secondsNow()) return;
+
   moveInQueue('none', { list: isSameEntry ? list : { ...list, index }, positionMs: seconds * 1000 });
 
   if (isSameEntry) {

@@ -34,7 +34,7 @@ export interface ReportOptions {
   readonly isChosen?: boolean;
   /** True if the listener has picked the entry, and left the position to their place in it. */
   readonly isPicked?: boolean;
-  /** True if the page was closed while playing, or couldn't start. */
+  /** True if the page was closed while playing, couldn't start, or has only just started at a guess. */
   readonly isUnheard?: boolean;
   /** True if the sound stopped a while ago, when the queue was at that position. */
   readonly hasSlept?: boolean;

@@ -86,8 +86,11 @@ export class Progress {
     const { recording, lateByMs, countedFromMs } = place;
     if (!hasPlace(recording) || this.#isOutdated(recording, lateByMs)) return;
 
+    // A counted place may not have been heard, so it gets the time of the report that it was counted from.
+    const heardAt = this.#now - (lateByMs ?? Math.max(0, place.positionMs - (countedFromMs ?? place.positionMs)));
     const before = this.#spots.get(bookKeyOf(recording)) ?? this.continuationOf(recording);
-    if (countedFromMs !== undefined && !isAt(before, { recording, positionMs: countedFromMs })) return;
+    const hasMovedSince = countedFromMs !== undefined && !isAt(before, { recording, positionMs: countedFromMs });
+    if (hasMovedSince && this.#stampsOf(recording).greatest >= heardAt) return;
 
     const marks = this.marksOf(recording.id);
     const positionMs = Math.max(0, Math.round(place.positionMs));
@@ -96,9 +99,7 @@ export class Progress {
     // Only a book needs a bookmark to say which of its files is the current one.
     if (isFalseStart && !isOver && recording.kind === 'long' && !openBookmark(marks)) return;
 
-    // A counted place may not have been heard, so it gets the time of the report that it was counted from.
-    const ageMs = lateByMs ?? Math.max(0, positionMs - (countedFromMs ?? positionMs));
-    const at = this.#stamp(recording, this.#now - ageMs);
+    const at = this.#stamp(recording, heardAt);
     if (isOver) {
       this.#change(recording, { ...marks, finishedAt: at, bookmark: place.isJump ? marks.bookmark : undefined });
       if (before?.recording.id === recording.id) this.#beginPartAfter(recording);

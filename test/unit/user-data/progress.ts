@@ -104,12 +104,13 @@ t.test('taking back Mark as finished returns to the place, and keeps what was he
 });
 
 t.test('a move of more than five minutes remembers where it came from, also through a search', async (t) => {
-  const { save, jump } = house();
+  const { save, jump, clock } = house();
   await save([place('Two', 4 * MINUTE_MS)]);
   await save([place('Two', 5 * MINUTE_MS)]);
   t.equal(jump(), undefined);
 
   await save([place('One', 0)]);
+  clock.wall -= 10 * MINUTE_MS;
   await save([{ ...place('Three', MINUTE_MS), isJump: true }]);
   await save([place('Three', 2 * MINUTE_MS)]);
   t.same(jump(), { song: idOf('Two'), positionMs: 5 * MINUTE_MS, landedMs: MINUTE_MS, isLong: true });

@@ -1,9 +1,20 @@
 // The most played songs of recent days, on Home.
+import { ErrorBoundary, lazy } from 'preact-iso';
 import { CHART_TOPICS } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { charts as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
+import '../../components/lists/long-list.css';
+import '../../widgets/song-list/drag.css';
+import '../../widgets/song-list/row.css';
+import '../../widgets/song-list/selection-bar.css';
+import '../../widgets/song-list/column-heads.css';
+import '../../widgets/recommendations/charts.css';
+
+// Lists of songs are too large for the first script. Their styles stay in it, because Home's own have to follow them.
+const loadSongs = lazyModule(() => import('../../widgets/recommendations/chart-songs.tsx'));
+const ChartSongs = lazy(() => loadSongs().then((module) => module.ChartSongs));
 
 const SONGS = 6;
 const DAYS = 30;
@@ -26,7 +37,9 @@ export function Favourites() {
         <span class="soft small">{words.lately}</span>
         <a href="/charts">{words.all}</a>
       </div>
-      <ChartSongs songs={songs} source={{ name: words.favourites, href: '/' }} columns="home-favourites" />
+      <ErrorBoundary>
+        <ChartSongs songs={songs} source={{ name: words.favourites, href: '/' }} columns="home-favourites" />
+      </ErrorBoundary>
     </section>
   );
 }

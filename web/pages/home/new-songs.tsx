@@ -1,7 +1,11 @@
 // The newest songs, on the Home page of a library whose files have no album tags.
+import { ErrorBoundary, lazy } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
 import { home as words } from '../../locales/texts.ts';
-import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { lazyModule } from '../../components/lazy-module.ts';
+
+const loadList = lazyModule(() => import('../../widgets/song-list/song-list.tsx'));
+const SongList = lazy(() => loadList().then((module) => module.SongList));
 
 const SONGS = 12;
 
@@ -15,7 +19,9 @@ export function NewSongs() {
         <h2>{words.newAlbums}</h2>
         <a href="/songs?order=-added">{words.allNew}</a>
       </div>
-      <SongList songs={songs} source={{ name: words.newAlbums, href: '/' }} columns="home-favourites" />
+      <ErrorBoundary>
+        <SongList songs={songs} source={{ name: words.newAlbums, href: '/' }} columns="home-favourites" />
+      </ErrorBoundary>
     </section>
   );
 }

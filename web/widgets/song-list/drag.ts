@@ -3,15 +3,13 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
-import { lazyModule } from '../../components/lazy-module.ts';
 import { showError } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
+import { addChosen } from '../playlists/duplicates-sheet.tsx';
 import './drag.css';
-
-const adding = lazyModule(() => import('../playlists/duplicates-sheet.tsx'));
 
 /** A mouse has to move this far before a click becomes a drag. */
 const START_PIXELS = 6;
@@ -35,7 +33,7 @@ interface Target {
 
 export async function addToPlaylist(id: string, songs: readonly SongJson[]): Promise<void> {
   const playlist = await api('GET /api/playlists/:id', { params: { id }, query: { limit: 1 } });
-  await (await adding()).addChosen(playlist, songs);
+  await addChosen(playlist, songs);
 }
 
 function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target | undefined {

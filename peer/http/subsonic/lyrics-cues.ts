@@ -21,8 +21,12 @@ function cuesOf(words: Words, lineEndMs: number) {
 export function cueLinesOf({ lines }: LyricsJson, durationMs: number): Content[] | undefined {
   const cueLines = lines.flatMap(({ text, words }, index) => {
     if (words === undefined) return [];
-    const cue = cuesOf(words, lines[index + 1]?.startMs ?? durationMs);
-    return [{ index, start: cue[0]?.start, end: cue.at(-1)?.end, value: text, cue }];
+
+    const lineEndMs = lines[index + 1]?.startMs ?? durationMs;
+    const cue = cuesOf(words, lineEndMs);
+    // The specification makes a line's end optional, but Chora drops the lyrics without it.
+    const end = cue.at(-1)?.end ?? Math.max(cue.at(-1)?.start ?? 0, lineEndMs);
+    return [{ index, start: cue[0]?.start, end, value: text, cue }];
   });
   return cueLines.length > 0 ? cueLines : undefined;
 }

@@ -206,7 +206,6 @@ export function artistShown(asker: Person | undefined, artist: ArtistJson, image
 
 /** The fields of an album that are left out when it is shown as a folder. */
 const NOT_IN_FOLDERS = new Set([
-  'songCount',
   'isCompilation',
   'version',
   'releaseDate',
@@ -216,8 +215,8 @@ const NOT_IN_FOLDERS = new Set([
   'discTitles',
 ]);
 
-/** An album for apps that browse by folder. It keeps `name`, which isn't in the specification, because py-opensonic
- *  requires it. */
+/** An album for apps that browse by folder. It keeps two fields that aren't in the specification, because
+ *  py-opensonic requires `name` and Chora requires `songCount`. */
 export function folderOf(album: Content): Content {
   const folder: Record<string, unknown> = {};
   for (const field in album) if (album[field] !== undefined && !NOT_IN_FOLDERS.has(field)) folder[field] = album[field];

@@ -49,8 +49,8 @@ function stumblingBlocks(value: any, at: string): string[] {
   if (typeof value === 'string' && IDS.has(field) && !ID.test(value) && value !== '0') return [`${at} is ${value}`];
   if (typeof value === 'number' && !Number.isInteger(value) && !FRACTIONS.has(field)) return [`${at} is ${value}`];
   if (typeof value !== 'object') return [];
-  const needed =
-    value.isDir === false ? OF_SONG : value.songCount !== undefined && value.created && !value.owner ? OF_ALBUM : [];
+  const isAlbum = value.mediaType === 'album' || (value.songCount !== undefined && value.created && !value.owner);
+  const needed = value.isDir === false ? OF_SONG : isAlbum ? OF_ALBUM : [];
   return [
     ...needed.filter((name) => value[name] === undefined).map((name) => `${at}.${name} is missing`),
     ...Object.keys(value)

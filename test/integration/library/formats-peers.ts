@@ -56,7 +56,7 @@ t.test('word timing is in the lyrics API, and goes to the music apps that ask fo
   const owner = await home(t);
   await writeFile(join(owner.music, 'a.flac'), flac({ tags: tags('Words') }));
   const lrc = ['[00:00.10]plain', '[00:01.00]<00:01.00>über <00:01.40>all<00:02.20>', '[00:03.00]la <00:03.50>lo'];
-  await writeFile(join(owner.music, 'a.lrc'), lrc.join('\n'));
+  await writeFile(join(owner.music, 'a.lrc'), [...lrc, '[00:05.00]last'].join('\n'));
   await settledPeer(t, owner, { name: 'a' });
   const peer = await settledPeer(t, await home(t), { name: 'b' });
   const app = await MusicApp.of(peer);
@@ -85,11 +85,11 @@ t.test('word timing is in the lyrics API, and goes to the music apps that ask fo
     kind: 'main',
     cueLine: [
       { index: 1, start: 1_000, end: 2_200, value: 'über all', cue: withEnds },
-      { index: 2, start: 3_000, value: 'la lo', cue: withoutEnds },
+      { index: 2, start: 3_000, end: 5_000, value: 'la lo', cue: withoutEnds },
     ],
   });
   t.match(
     await (await app.send('getLyricsBySongId', { id, enhanced: true, f: 'xml' })).text(),
-    '<cueLine index="2" start="3000" value="la lo"><cue start="3000" byteStart="0" byteEnd="2">la </cue>',
+    '<cueLine index="2" start="3000" end="5000" value="la lo"><cue start="3000" byteStart="0" byteEnd="2">la </cue>',
   );
 });

@@ -81,4 +81,4 @@ export function albumText({ album, tracks }: AlbumPageJson, look: Look): string 
   return [head, columnNames, ...grouped].join('\n');
 }
 
-const discOf = ({ disc }: TrackJson): number => Math.max(disc, 1);
+const discOf = ({ disc, shownDisc }: TrackJson): number => shownDisc ?? Math.max(disc, 1);

@@ -97,7 +97,7 @@ export type GenresJson = Infer<typeof GenresSchema>;
 const TrackSchema = extend(
   SongSchema,
   { versions: array(id, { description: 'IDs of other encodings of the same recording' }) },
-  { date: { ...text, description: "An episode's day as YYYY-MM-DD, from its tags or file name; absent for music" } },
+  { date: { ...text, description: "An episode's day as YYYY-MM-DD, from its tags or file name; absent otherwise" } },
 );
 export type TrackJson = Infer<typeof TrackSchema>;
 

@@ -64,8 +64,9 @@ const optionalSongFields = {
   },
   shownTrack: {
     ...count,
-    description: "Number to show instead of track, if most of the disc's track numbers are missing or repeated",
+    description: 'Number to show instead of track, if file names or the dates of episodes give the order',
   },
+  shownDisc: { ...count, description: 'Number to sort by instead of disc, if the dates of episodes give the order' },
   machines: {
     ...count,
     description:

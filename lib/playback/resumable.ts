@@ -19,7 +19,7 @@ export const isInCredits = (positionMs: Millis, durationMs: Millis): boolean =>
   durationMs > 0 && durationMs - positionMs <= Math.min(CREDITS.ms, durationMs * CREDITS.share);
 
 /** A podcast's episodes each have their own saved position, whereas the parts of a book share one. */
-const isPodcastGenre = (genre: string): boolean => /\bpodcasts?\b/i.test(genre);
+export const isPodcastGenre = (genre: string): boolean => /\bpodcasts?\b/i.test(genre);
 
 /** The genres that every release takes for an audiobook. */
 export const COMMON_AUDIOBOOK_GENRES = [

@@ -1,7 +1,7 @@
-// Finds the authors, episode dates and listening progress of audiobooks and podcasts, for the library's lists.
+// Finds the authors and listening progress of audiobooks and podcasts, for the library's lists.
 import type { Millis } from '../../lib/time.ts';
-import type { Album, Artist, LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import { isAudiobook, isAudiobookAlbum } from '../../storage/library/audiobooks.ts';
+import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
+import { isAudiobookAlbum } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { markedRecordings, progressOf, type Stores, toRecording } from './progress.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -31,18 +31,6 @@ export const artistsWithMusic = following<readonly Artist[]>({
   build: withoutAuthors,
   update: (_artists, _changes, library) => withoutAuthors(library),
 });
-
-const DAY = /^(19|20)\d\d-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
-
-/** The day in a spoken recording's tags, or else in its file name, as in "2026-03-14 Salt.mp3". */
-export function episodeDateOf(song: LibrarySong | undefined): string | undefined {
-  if (song === undefined || !isAudiobook(song)) return undefined;
-
-  const { releaseDate = '', originalReleaseDate = '' } = song.albumTags;
-  const numbers = song.nameNumbers.map((number) => String(number).padStart(2, '0'));
-  const inName = numbers.map((_, i) => numbers.slice(i, i + 3).join('-'));
-  return [releaseDate, originalReleaseDate, ...inName].find((date) => DAY.test(date));
-}
 
 /** Looks only at the books that the person has begun, so the size of the library doesn't matter. */
 export function bookProgressOf(profile: Profile, stores: Stores): BookProgress {

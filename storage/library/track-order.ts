@@ -1,7 +1,9 @@
 // The order of an album's songs, for every list. Track numbers decide where they can. Books and podcasts often have
-// none, or the same one on every file, and then the numbers in the file names decide.
+// none, or the same one on every file, and then the numbers in the file names decide. The dates of a podcast's
+// episodes come before all of these.
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { compareSortTexts } from '../../lib/music/collation.ts';
+import { inDateOrder } from './spoken/episode-order.ts';
 import { COLUMN } from './table/columns.ts';
 import { positionCell, type Row } from './table/row.ts';
 
@@ -76,18 +78,27 @@ function orderedDiscs<T extends Row>(songs: Iterable<T>): OrderedDisc<T>[] {
 }
 
 export const inPlayingOrder = <T extends Row>(songs: Iterable<T>): T[] =>
-  orderedDiscs(songs).flatMap((disc) => disc.songs);
+  inDateOrder(orderedDiscs(songs).flatMap((disc) => disc.songs));
 
 /** The value of `COLUMN.position` for those of an album's tracks whose numbers don't give their order. */
 export function positionCellsOf<T extends Row>(songs: Iterable<T>): ReadonlyMap<T, number> {
+  const discs = orderedDiscs(songs);
+  const byNumbers = discs.flatMap((disc) => disc.songs);
+  const byDates = inDateOrder(byNumbers);
+
+  if (byDates.some((song, i) => song !== byNumbers[i])) {
+    const replaces = byDates.some(({ disc }) => disc > 0) ? 'discAndTrack' : 'track';
+    return new Map(byDates.map((song, i) => [song, positionCell(i + 1, replaces)]));
+  }
+
   const cells = new Map<T, number>();
-  for (const { songs: disc, orderedBy } of orderedDiscs(songs)) {
+  for (const { songs: disc, orderedBy } of discs) {
     if (orderedBy === 'tracks') continue;
-    for (const [i, song] of disc.entries())
-      cells.set(song, positionCell(i + 1, { replacesTrack: orderedBy === 'names' }));
+    const replaces = orderedBy === 'names' ? 'track' : 'nothing';
+    for (const [i, song] of disc.entries()) cells.set(song, positionCell(i + 1, replaces));
   }
   return cells;
 }
 
 /** Compares songs of one album by the positions that grouping gave them, for lists that lack the album's other songs. */
-export const byPosition = (a: Row, b: Row): number => discOf(a) - discOf(b) || a.position - b.position;
+export const byPosition = (a: Row, b: Row): number => a.shownDisc - b.shownDisc || a.position - b.position;

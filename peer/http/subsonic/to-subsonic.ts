@@ -102,7 +102,7 @@ function songShown(asker: Asker, song: SongJson): Content {
     artist: song.artist || UNKNOWN_ARTIST,
     artistId: artists[0]?.id ?? NO_ARTIST,
     track: unlessEmpty(song.shownTrack ?? song.track),
-    discNumber: unlessEmpty(song.disc),
+    discNumber: unlessEmpty(song.shownDisc ?? song.disc),
     year: unlessEmpty(song.year),
     genre: song.genre[0],
     genres: song.genre.map(named),

@@ -4,7 +4,6 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
-import { discOf } from '../../../storage/library/track-order.ts';
 import type { CalledSong } from './playlist-records.ts';
 import { remembering } from '../../../lib/collections/remembering.ts';
 import { sortedRows } from '../../../lib/music/playlist-order.ts';
@@ -42,7 +41,7 @@ function rowOf({ song: id, addedAt, called }: Entry, index: number, library: Lib
     title,
     artist,
     album,
-    disc: song ? discOf(song) : 0,
+    disc: song?.shownDisc ?? 0,
     track: song?.position ?? 0,
     durationMs,
   };

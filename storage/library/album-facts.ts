@@ -41,7 +41,7 @@ export function describeAlbum(album: Album): void {
   const genres = songs[0]?.cell(COLUMN.genres) ?? 0;
 
   rows.set(row, NAMED.year, year);
-  rows.set(row, NAMED.releaseDay, releaseDayIn(year, releaseDatesOf(encodings)));
+  rows.set(row, NAMED.releaseDay, releaseDayIn(year, releaseDatesOf(encodings, year)));
   rows.set(row, NAMED.addedSeconds, addedSeconds);
   rows.set(row, NAMED.addedBy, columns.peers.find(addedBy ?? ''));
   rows.set(row, NAMED.cover, columns.covers.find(cover));
@@ -74,8 +74,8 @@ export function totalsOf(songs: Iterable<LibrarySong>): AlbumTotals {
   return { durationMs, sizeBytes, artists, genres };
 }
 
-/** The dates that most of an album's encodings have. */
-export function releaseDatesOf(encodings: readonly LibrarySong[]): ReleaseDates {
+/** The dates that most of an album's encodings have. @param year the album's year */
+export function releaseDatesOf(encodings: readonly LibrarySong[], year: number): ReleaseDates {
   const releases = new Map<string, number>();
   const originals = new Map<string, number>();
   for (const { albumTags } of encodings) {
@@ -83,7 +83,15 @@ export function releaseDatesOf(encodings: readonly LibrarySong[]): ReleaseDates 
     tally(originals, albumTags.originalReleaseDate);
   }
 
-  return { releaseDate: mostUsed(releases) || undefined, originalReleaseDate: mostUsed(originals) || undefined };
+  // The songs of a compilation first came out in various years, which say nothing about the album.
+  const original = mostUsed(originals);
+  const originalYears = new Set([...originals.keys()].map((date) => date.slice(0, 4)));
+  const isAlbumsOwn = originalYears.size === 1 || original.startsWith(String(year));
+
+  return {
+    releaseDate: mostUsed(releases) || undefined,
+    originalReleaseDate: (isAlbumsOwn && original) || undefined,
+  };
 }
 
 function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {

@@ -144,13 +144,14 @@ function songShown(asker: Asker, song: SongJson): Content {
 
 export function albumShown(asker: Omit<Asker, 'visible'>, album: AlbumJson): Content {
   const count = albumCountOf(asker, album.id);
+  const artist = album.artists.length > 1 ? album.artists.map(({ name }) => name).join(', ') : album.artist;
   return {
     id: album.id,
     name: album.name,
-    artist: album.artist || UNKNOWN_ARTIST,
+    artist: artist || UNKNOWN_ARTIST,
     artistId: album.artists[0]?.id ?? NO_ARTIST,
     artists: album.artists,
-    displayArtist: unlessEmpty(album.artist),
+    displayArtist: unlessEmpty(artist),
     songCount: album.songs,
     duration: toSubsonicSeconds(album.durationMs),
     created: toSubsonicDate(album.addedAtMs),

@@ -8,8 +8,10 @@ import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac } from '../../fixtures/audio.ts';
+import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { song } from '../../fixtures/collections/files.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
@@ -216,4 +218,27 @@ t.test('times of change survive a restart, and grow even if the clock goes back'
   const after = new ChangeTimes(store, () => 5_000);
   t.equal(await after.of('list', 'a', 1_000), 9_000);
   t.equal(await after.of('list', '', 1_000), 9_001);
+});
+
+t.test("apps get an album's own artists and dates, and its number of songs in folder form too", async (t) => {
+  const duo = { ARTIST: 'Mia Arco', ALBUMARTIST: ['Mia Arco', 'Ned Mano'], ALBUM: 'Duo' };
+  const century = { ALBUM: 'Century', COMPILATION: 1, DATE: 2000 };
+  const hits = [1966, 1973, 1973, 1998].map((ORIGINALDATE, i) =>
+    song(`Century/${i + 1}.flac`, { ...century, TITLE: `Hit ${i}`, ARTIST: `Star ${i}`, ORIGINALDATE }),
+  );
+  const reissue = song('Duo/1.flac', { ...duo, TITLE: 'Bow', DATE: 2015, ORIGINALDATE: 1971 });
+
+  const where = await home(t);
+  for (const [path, bytes] of [...hits, reissue]) await fill(where.music, { [path]: await bytes });
+  const app = await MusicApp.of(await settledPeer(t, where));
+
+  const { album: albums } = (await app.ask('getAlbumList2', { type: 'alphabeticalByName' })).albumList2;
+  t.has(albums, [
+    { name: 'Century', year: 2000, releaseDate: { year: 2000 } },
+    { artist: 'Mia Arco, Ned Mano', displayArtist: 'Mia Arco, Ned Mano', originalReleaseDate: { year: 1971 } },
+  ]);
+  t.notOk('originalReleaseDate' in albums[0], 'a compilation has no original date of its own');
+
+  const { albumList } = await app.ask('getAlbumList', { type: 'alphabeticalByName' });
+  t.has(albumList.album, [{ songCount: 4 }, { songCount: 1 }]);
 });

@@ -76,7 +76,7 @@ await t.test('rows without an artist or a time are reported', async (t) => {
 await t.test('unclear times and shifted cells are refused', async (t) => {
   for (const [message, text] of [
     [/"01\/03\/2024 18:05" is unclear/, 'Date,Title,Artist\n01/03/2024 18:05,Oak,Tess'],
-    [/"45352.75" is unclear/, 'Date,Title,Artist\n45352.75,Oak,Tess'],
+    [/"15352.75" is unclear/, 'Date,Title,Artist\n15352.75,Oak,Tess'],
     [/"1.71E\+09" is unclear/, 'Date,Title,Artist\n1.71E+09,Oak,Tess'],
     [/"Oak" has more cells/, 'Title,Artist\nOak, Elm,Tess'],
   ] as const)

@@ -130,7 +130,7 @@ await t.test('an undecided or contradictory column refuses a history, and drops 
 });
 
 await t.test('an unreadable date added is dropped and counted, unlike an empty one', async (t) => {
-  const unreadable = ['-', 'yes', '44190', '31/02/2024', '25-06-13', '13 Jui 2025', '2025-06-13 20:55 CEST'];
+  const unreadable = ['-', 'yes', '2020', '31/02/2024', '25-06-13', '13 Jui 2025', '2025-06-13 20:55 CEST'];
   for (const format of LISTS) {
     const { times, dropped } = await read(format, [...unreadable, '']);
     t.strictSame([times, dropped], [Array(unreadable.length + 1).fill(undefined), unreadable.length]);
@@ -139,4 +139,35 @@ await t.test('an unreadable date added is dropped and counted, unlike an empty o
 
 await t.test('a placeholder for a time leaves out only its own play', async (t) => {
   t.strictSame((await read(HISTORY, ['n/a', '2024-03-01 18:05'])).times, ['2024-03-01T18:05']);
+});
+
+await t.test('dots put the day first, unless their column shows otherwise', async (t) => {
+  for (const format of [...LISTS, ...HISTORIES]) {
+    const dotted = await read(format, ['11.10.2017 08:05', '12. 10. 17 21:47']);
+    t.strictSame(dotted, { times: ['2017-10-11T08:05', '2017-10-12T21:47'], dropped: 0 });
+    t.equal((await read(format, ['11.10.2017 08:05', '11.13.2017 08:05'])).times[0], '2017-11-10T08:05');
+  }
+
+  const contradictory = ['11.10.2017 08:05', '13.11.2017 08:05', '11.13.2017 08:05'];
+  await t.rejects(read(HISTORY, contradictory), { code: 'BAD_FILE', message: /"11.10.2017 08:05" is unclear/ });
+});
+
+await t.test("a spreadsheet's day numbers are read", async (t) => {
+  const times = ['2017-10-11T08:05', '2017-10-12T21:47'];
+  for (const format of [...LISTS, HISTORY])
+    t.strictSame(await read(format, ['43019.3368055556', '43020,9076388889']), { times, dropped: 0 });
+
+  t.strictSame((await read(PLAYLIST, ['45821'])).times, ['2025-06-13T12:00']);
+  const withClock = { headings: 'Title,Artist,Date,Time', cells: 'Oak,Tess,45821' };
+  t.strictSame((await read(withClock, ['20:55'])).times, ['2025-06-13T20:55']);
+});
+
+await t.test('years, lengths and Unix times are no day numbers', async (t) => {
+  for (const numbers of [['2017'], ['215'], ['215000'], ['43019', '215000']]) {
+    await t.rejects(read(HISTORY, numbers), { code: 'BAD_FILE', message: /is unclear/ });
+    t.equal((await read(PLAYLIST, numbers)).dropped, numbers.length);
+  }
+
+  const { times } = await read(HISTORY, ['1507709100', '1507709100000']);
+  t.strictSame(times, ['2017-10-11T08:05', '2017-10-11T08:05']);
 });

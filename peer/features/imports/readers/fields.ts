@@ -32,7 +32,7 @@ export function countField(value: unknown): number {
 
 /** As seconds this is the year 5138, and as milliseconds 1973, so it tells the two apart. */
 const SECONDS_MAX = 1e11;
-/** A number with fewer digits than Unix time, which may be a year or a spreadsheet's day number. */
+/** A number with fewer digits than Unix time, which may be a year or a length. */
 const SMALL_NUMBER = /^[1-9]\d{0,7}(?:[.,]\d+)?$/;
 /** Unix time, or an empty cell. A spreadsheet may write it with an exponent, which needs seven decimals or more,
  *  because fewer have rounded away the minutes. */

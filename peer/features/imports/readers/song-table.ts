@@ -51,7 +51,7 @@ const headingOf = (cell: string): string =>
 
 /** Reads a row of a history. `end` is filled if the row's time is the end of the play rather than its start. */
 function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'listenedMs', string>): ImportRecord {
-  // A small number may be a year or a spreadsheet's day number, so it is refused rather than guessed.
+  // Day numbers are dates by now. Another small number may be a year or a length, so it is refused rather than guessed.
   if (isSmallNumber(row.time)) throw unclearTime(row.time);
   const time = playTimeField(`${row.time} ${row.clock}`);
   if (!time || !row.listenedMs) return playRecord(song, time);

@@ -9,7 +9,15 @@ import { PARSED_VALUE_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { textField } from './fields.ts';
 import type { ImportRecord } from './records.ts';
 import { type Fit, headOf, type Reader, type Source, textIn } from './source.ts';
-import { type DateOrder, isNumericDate, orderShownBy, withYearFirst } from './written-dates.ts';
+import {
+  type DateOrder,
+  fromDayNumber,
+  isDayNumber,
+  isNumericDate,
+  isOtherNumber,
+  orderShownBy,
+  withYearFirst,
+} from './written-dates.ts';
 
 export type Row = readonly string[];
 
@@ -132,33 +140,44 @@ async function* rowsOf<Field extends string>(
   if (isShort && !endsWithLine && !found.mayBeTyped) throw new Error('its last row is cut off');
 }
 
-/** @returns undefined if no date in the column shows the order of day and month, or if the dates disagree */
-async function dateOrderOf<Field extends string>(
-  rows: AsyncIterable<Record<Field, string>>,
-  field: Field,
-): Promise<DateOrder | undefined> {
-  const orders = new Set<DateOrder>();
-  for await (const row of rows) {
-    const order = orderShownBy(textField(row[field]));
-    if (order) orders.add(order);
-  }
-  return orders.size === 1 ? [...orders][0] : undefined;
+/** What a whole column shows about its dates. */
+interface DateColumn {
+  readonly orders: ReadonlySet<DateOrder>;
+  readonly hasOtherNumbers: boolean;
 }
 
-/** Rewrites dates such as 01/02/2024 in the order that their whole column shows, which takes another pass over the
+async function surveyDates<Field extends string>(
+  rows: AsyncIterable<Record<Field, string>>,
+  field: Field,
+): Promise<DateColumn> {
+  const orders = new Set<DateOrder>();
+  let hasOtherNumbers = false;
+  for await (const row of rows) {
+    const date = textField(row[field]);
+    const order = orderShownBy(date);
+    if (order) orders.add(order);
+    hasOtherNumbers ||= isOtherNumber(date);
+  }
+  return { orders, hasOtherNumbers };
+}
+
+/** Rewrites dates such as 01/02/2024 and 45821 as their whole column suggests, which takes another pass over the
  *  file. Those that stay as they are can't be read. */
 async function* rowsWithClearDates<Field extends string>(
   source: Source,
   found: FoundTable<Field>,
 ): AsyncGenerator<Record<Field, string>> {
   const fields = DATE_FIELDS.filter((field): field is Field => field in found.columns);
-  const orders = new Map<Field, DateOrder | undefined>();
+  const surveyed = new Map<Field, DateColumn>();
   for await (const row of rowsOf(source, found)) {
     for (const field of fields) {
       const date = textField(row[field]);
-      if (!isNumericDate(date)) continue;
-      if (!orders.has(field)) orders.set(field, await dateOrderOf(rowsOf(source, found), field));
-      row[field] = withYearFirst(date, orders.get(field));
+      if (!isNumericDate(date) && !isDayNumber(date)) continue;
+
+      const column = surveyed.get(field) ?? (await surveyDates(rowsOf(source, found), field));
+      surveyed.set(field, column);
+      if (isNumericDate(date)) row[field] = withYearFirst(date, column.orders);
+      else if (!column.hasOtherNumbers) row[field] = fromDayNumber(date);
     }
     yield row;
   }

@@ -23,6 +23,7 @@ const CLEAR_DATES = [
 ];
 /** 13/06/2025 or 6/13/25, but not 25-06-13, which may start with its year. */
 const NUMERIC_DATE = /^(?!\d\d-\d\d-\d\d\b)(\d\d?)[./-] ?(\d\d?)[./-] ?(\d{4}|\d\d)([ ,T].*)?$/;
+const DOTTED_DATE = /^\d\d?\. ?\d\d?\./;
 const CLOCK =
   /^[ ,t]+(?<hour>\d\d?)[:.](?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d+)?))? ?(?:(?<half>[ap])\.? ?m\.?)? ?(?<zone>.*)$/;
 const ZONE = /^(?:z|utc|gmt)? ?(?:(?<sign>[+-])(?<hours>\d\d?):?(?<minutes>\d\d)?)?$/;
@@ -97,8 +98,35 @@ export function orderShownBy(text: string): DateOrder | undefined {
   return other ? undefined : order;
 }
 
-/** Rewrites a numeric date with its year first. Without an order, that only works for a date such as 05/05/2024. */
-export function withYearFirst(text: string, order: DateOrder | undefined): string {
+/** Rewrites a numeric date with its year first. If its column shows no order, dots put the day first. Otherwise, that
+ *  only works for a date such as 05/05/2024.
+ *  @param shown the orders that the dates of its column prove */
+export function withYearFirst(text: string, shown: ReadonlySet<DateOrder>): string {
+  const usual = shown.size === 0 && DOTTED_DATE.test(text) ? 'dayFirst' : undefined;
+  const order = shown.size === 1 ? [...shown][0] : usual;
   const date = readAs(order ?? 'dayFirst', text);
   return date && (order || date === readAs('monthFirst', text)) ? date : text;
+}
+
+const NUMBER = /^\d+(?:[.,]\d+)?$/;
+/** A spreadsheet counts days from here, and the time of day is the fraction. */
+const DAY_ZERO = Date.UTC(1899, 11, 30);
+const DAY_SECONDS = 86_400;
+/** The years 1990 to 2049. No year, Unix time or song's length in seconds lies between these. */
+const DAY_NUMBER_MIN = 32_874;
+const DAY_NUMBER_END = 54_789;
+
+const numberIn = (text: string): number => (NUMBER.test(text) ? Number(text.replace(',', '.')) : NaN);
+
+export const isDayNumber = (text: string): boolean =>
+  numberIn(text) >= DAY_NUMBER_MIN && numberIn(text) < DAY_NUMBER_END;
+
+/** Whether a number shows that its column counts something else than days, such as milliseconds. 0 is a placeholder. */
+export const isOtherNumber = (text: string): boolean => numberIn(text) > 0 && !isDayNumber(text);
+
+/** Converts a spreadsheet's day number to ISO 8601. A whole number is a day without a time. */
+export function fromDayNumber(text: string): string {
+  const days = numberIn(text);
+  const iso = new Date(DAY_ZERO + Math.round(days * DAY_SECONDS) * 1_000).toISOString();
+  return Number.isInteger(days) ? iso.slice(0, iso.indexOf('T')) : iso;
 }

@@ -2,8 +2,8 @@
 // but would let a command that changes songs pick one of the album at random.
 import type { AlbumJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { fold } from '../../lib/music/fold.ts';
-import { NOT_IN_NAMES, plainName } from '../../lib/music/names.ts';
+import { NOT_IN_NAMES } from '../../lib/music/names.ts';
+import { foldTyped, inEitherSpelling, isTypedName } from '../../lib/music/typed-letters.ts';
 import type { Client } from '../client.ts';
 import { isIdOf, search } from './albums.ts';
 import { bestSong, songById } from './songs.ts';
@@ -38,13 +38,13 @@ export async function albumOrSong(client: Client, words: readonly string[]): Pro
 }
 
 const isWholeName = ({ name, artist }: AlbumJson, typed: string): boolean =>
-  [name, `${artist} ${name}`, `${name} ${artist}`].some((one) => plainName(one) === plainName(typed));
+  [name, `${artist} ${name}`, `${name} ${artist}`].some((one) => isTypedName(one, typed));
 
-const wordsOf = (text: string): string[] => fold(text).split(NOT_IN_NAMES).filter(Boolean);
+const wordsOf = (text: string): string[] => foldTyped(text).split(NOT_IN_NAMES).filter(Boolean);
+const isIn = inEitherSpelling((text, word) => wordsOf(text).some((one) => one.startsWith(foldTyped(word))));
 
 /** Whether the words come from the song's title, apart from any that name its artist. */
 function isPartOfTitle({ title, artist }: SongJson, typed: string): boolean {
-  const isIn = (text: string, word: string): boolean => wordsOf(text).some((one) => one.startsWith(word));
-  const rest = wordsOf(typed).filter((word) => !isIn(artist, word));
+  const rest = typed.split(NOT_IN_NAMES).filter((word) => word !== '' && !isIn(artist, word));
   return rest.length > 0 && rest.every((word) => isIn(title, word));
 }

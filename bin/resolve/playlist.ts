@@ -4,7 +4,7 @@ import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/pla
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { fold } from '../../lib/music/fold.ts';
+import { foldTyped, inEitherSpelling } from '../../lib/music/typed-letters.ts';
 import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
@@ -106,9 +106,8 @@ function fittingPlaylists(all: readonly PlaylistJson[], asked: string, profile: 
 
 const isNamed = ({ name }: PlaylistJson, asked: string): boolean => comparable(name) === comparable(folded(asked));
 
-const lettersOf = (name: string): string => fold(name).replaceAll(/[^\p{L}\p{N}]/gu, '');
-const isSpeltAlike = (name: string, asked: string): boolean =>
-  lettersOf(asked) !== '' && lettersOf(name) === lettersOf(asked);
+const lettersOf = (name: string): string => foldTyped(name).replaceAll(/[^\p{L}\p{N}]/gu, '');
+const isSpeltAlike = inEitherSpelling((name, asked) => lettersOf(asked) !== '' && lettersOf(name) === lettersOf(asked));
 
 /** Reads a playlist with all of its items, page by page. */
 export async function readPlaylist(client: Client, id: string): Promise<PlaylistPageJson> {

@@ -3,7 +3,7 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
-import { plainName } from '../../lib/music/names.ts';
+import { isTypedName } from '../../lib/music/typed-letters.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
@@ -58,8 +58,7 @@ export async function songNamed(client: Client, words: string, among?: ReadonlyS
 
 /** Songs whose title is typed in full, with or without the artist, go before all others. Their order decides between equals. */
 export function bestSong(found: readonly SongJson[], words: string): { readonly best: SongJson | undefined; readonly others: readonly SongJson[]; readonly isExact: boolean } {
-  const typed = plainName(words);
-  const exact = found.filter(({ title, artist }) => [title, `${artist} ${title}`, `${title} ${artist}`].some((name) => plainName(name) === typed));
+  const exact = found.filter(({ title, artist }) => [title, `${artist} ${title}`, `${title} ${artist}`].some((name) => isTypedName(name, words)));
   const [best, ...others] = exact.length > 0 ? exact : found;
   return { best, others, isExact: exact.length > 0 };
 }

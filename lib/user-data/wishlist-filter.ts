@@ -1,6 +1,6 @@
 // Filters and pages a wishlist's rows, in the same way on a computer and in a browser that is away from home.
 import type { WishlistAlbumJson, WishlistJson } from '../api/wishlist.ts';
-import { fold } from '../music/fold.ts';
+import { foldTyped, inEitherSpelling } from '../music/typed-letters.ts';
 import { matcher } from '../music/word-matcher.ts';
 
 export interface WishlistFilter {
@@ -12,6 +12,8 @@ export interface WishlistFilter {
 const textOf = ({ artist, artists = [], album, songs }: WishlistAlbumJson): string =>
   [artist, ...artists.map(({ name }) => name), album, ...songs.map(({ title }) => title)].join(' ');
 
+const beginsWithName = inEitherSpelling((query, name) => foldTyped(query).startsWith(`${foldTyped(name)} `));
+
 export function filterWishlist(
   rows: readonly WishlistAlbumJson[],
   { q = '', offset = 0, limit = Infinity }: WishlistFilter,
@@ -19,7 +21,7 @@ export function filterWishlist(
   const exact = rows.filter(matcher(q, textOf));
   // A long row lists only some of its songs, so a search for another one finds the row by its artist.
   const mayHaveSong = ({ artist, songs, songCount }: WishlistAlbumJson): boolean =>
-    songCount > songs.length && fold(q).startsWith(`${fold(artist)} `);
+    songCount > songs.length && beginsWithName(q, artist);
   const found = exact.length > 0 ? exact : rows.filter(mayHaveSong);
   return { matching: found.length, albums: found.slice(offset, offset + limit) };
 }

@@ -2,7 +2,7 @@
 // them again, so whatever the person has removed since stays removed.
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { LISTED_PER_ENTRY, type ListedEntry, slices } from '../../user-data/imports/entries.ts';
-import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
 import { isGenericTitle, isLiveAlbum, plainTitle } from '../../user-data/playlists/files/store-title.ts';
 import type { SavedItem } from '../../user-data/playlists/playlist-line.ts';
 import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
@@ -25,7 +25,7 @@ export interface Wanted {
 export function nameId({ artist, title, album }: CalledSong): SongId {
   const names = [artist, plainTitle(title), isGenericTitle(title) || isLiveAlbum(album) ? album : ''];
   // A name may consist of punctuation alone.
-  return contentId('listed', JSON.stringify(names.map((name) => matchName(name) || name)));
+  return contentId('listed', JSON.stringify(names.map((name) => nameInIds(name) || name)));
 }
 
 export const listedEntries = (playlist: PlaylistId, items: readonly SavedItem[]): ListedEntry[] =>

@@ -2,7 +2,7 @@
 // compilation arrives as many releases.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { namesIn } from '../../user-data/playlists/files/artist-names.ts';
-import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
 import { isLiveAlbum } from '../../user-data/playlists/files/store-title.ts';
 import { byText, type Release } from './releases.ts';
 
@@ -24,7 +24,7 @@ const COMMON_WORD = new RegExp(`^(?:${COMMON_WORDS.join('|')})$`);
 
 /** Whether unrelated albums are unlikely to share this name, unlike "Greatest Hits". */
 function isDistinctive(album: string): boolean {
-  const words = (album.match(/[\p{Letter}\p{Mark}\p{Number}]+/gu) ?? []).map(matchName);
+  const words = (album.match(/[\p{Letter}\p{Mark}\p{Number}]+/gu) ?? []).map(nameInIds);
   if (isLiveAlbum(album) || words.every((word) => COMMON_WORD.test(word))) return false;
   return words.length >= WORDS_MIN || (words.length > 1 && words.join('').length >= LETTERS_MIN);
 }
@@ -33,8 +33,8 @@ function isCompilation(namesakes: readonly Release[]): boolean {
   const album = namesakes[0]?.album ?? '';
   if (!isDistinctive(album)) return false;
   const songs = new Map(namesakes.flatMap((release) => [...release.songs]));
-  const titles = groupBy(songs.values(), ({ title }) => matchName(title));
-  const titleTracks = titles.get(matchName(album)) ?? [];
+  const titles = groupBy(songs.values(), ({ title }) => nameInIds(title));
+  const titleTracks = titles.get(nameInIds(album)) ?? [];
   return titleTracks.length < 2 && titles.size > DISTINCT_TITLES_MIN * songs.size;
 }
 
@@ -44,7 +44,7 @@ const artistOf = ({ album, artist, artistKey }: Release): string =>
 
 export function groupByAlbum(releases: Iterable<Release>): Release[][] {
   const sorted = [...releases].sort((a, b) => byText(a.id, b.id));
-  return [...groupBy(sorted, ({ album }) => matchName(album)).values()].flatMap((namesakes) => {
+  return [...groupBy(sorted, ({ album }) => nameInIds(album)).values()].flatMap((namesakes) => {
     const byArtist = [...groupBy(namesakes, artistOf).values()];
     return byArtist.length >= ARTISTS_MIN && isCompilation(namesakes) ? [namesakes] : byArtist;
   });

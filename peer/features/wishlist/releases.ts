@@ -3,7 +3,7 @@ import { remembering } from '../../../lib/collections/remembering.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { withoutEdition } from '../../../storage/library/names.ts';
 import { mainArtistKey } from '../../user-data/playlists/files/artist-names.ts';
-import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
 import { plainAlbum } from '../../user-data/playlists/files/store-title.ts';
 import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 
@@ -43,12 +43,12 @@ export class Releases {
   readonly #albumOf = remembering((text) => {
     // A name may have two notes, as in "(Deluxe Edition) [Remastered]".
     const name = withoutEdition(withoutEdition(text));
-    return { name: plainAlbum(name), key: matchName(name) };
+    return { name: plainAlbum(name), key: nameInIds(name) };
   });
 
   of({ artist, album: text }: Pick<CalledSong, 'artist' | 'album'>): Release {
     const album = this.#albumOf(text);
-    const artistKey = text === '' ? matchName(artist) : this.mainArtistOf(artist);
+    const artistKey = text === '' ? nameInIds(artist) : this.mainArtistOf(artist);
     const key = text === '' ? artistKey : `${artistKey}\n${album.key}`;
     let release = this.byKey.get(key);
     if (release === undefined) {

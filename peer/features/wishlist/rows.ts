@@ -8,7 +8,7 @@ import { groupBy } from '../../../lib/collections/group-by.ts';
 import { remembering } from '../../../lib/collections/remembering.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { VARIOUS_ARTISTS, withoutGuests } from '../../../storage/library/names.ts';
-import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
 import { plainTitle } from '../../user-data/playlists/files/store-title.ts';
 import { byText, plainer, type Release, type Song, songIn } from './releases.ts';
 
@@ -39,7 +39,7 @@ export function artistsIn(credit: string): Artist[] {
   const isOneName = /&| and /i.test(main);
   const names = isOneName ? [main] : [main, main.replace(/,.*/, '')];
   // "Not wanted" is stored with these ids, so the way they are derived must not change.
-  return [...new Set(names)].map((name) => ({ id: contentId('unwanted artist', matchName(name)), name }));
+  return [...new Set(names)].map((name) => ({ id: contentId('unwanted artist', nameInIds(name)), name }));
 }
 
 function addSong({ songs }: Row, key: string, { title, plays, liked, playlistEntries }: Song): void {
@@ -57,7 +57,7 @@ function rowOf(ids: readonly string[], releases: readonly Release[], isDismissed
 
 /** Whether the row is named after its only song, in one version or several. */
 const isSingle = ({ songs, releases }: Row): boolean =>
-  [...songs.values()].every(({ title }) => matchName(plainTitle(title)) === matchName(releases[0]?.album ?? ''));
+  [...songs.values()].every(({ title }) => nameInIds(plainTitle(title)) === nameInIds(releases[0]?.album ?? ''));
 
 /** A row's claim to a song that other rows list too. */
 interface Claim {
@@ -150,7 +150,7 @@ function isUseful(
   if (songCount > 0) return true;
   if (album !== '') return liked;
   // A liked artist needs no row beside their albums.
-  return liked && !artistsWithAlbums.has(matchName(artist));
+  return liked && !artistsWithAlbums.has(nameInIds(artist));
 }
 
 /** A dismissed artist gets one row for all their releases, so that they can be put back together. */
@@ -175,7 +175,7 @@ export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: 
   creditSongs(rows);
 
   const artistsWithAlbums = new Set(
-    albums.flat().flatMap(({ artist, album }) => (album === '' ? [] : matchName(artist))),
+    albums.flat().flatMap(({ artist, album }) => (album === '' ? [] : nameInIds(artist))),
   );
   const wanted: WishlistAlbumJson[] = [];
   const unwanted: WishlistAlbumJson[] = [];

@@ -1,17 +1,19 @@
 // Whether the library has just what a search names, so that there is no need to wait for a scan.
-import { plainName } from '../../../lib/music/names.ts';
+import { typedName, writtenOut } from '../../../lib/music/typed-letters.ts';
 import type { Library } from '../library.ts';
 
 /** An exact match is among the first results. */
 const COMPARED_SONGS = 20;
+const SPELLINGS = [typedName, (text: string): string => typedName(writtenOut(text))];
 
 /** Whether the words are the title, album or artist of a song, or two of those. */
 export function hasExactMatch(library: Library, words: string): boolean {
-  const wanted = plainName(words);
-
   return library.index.search(words, { limit: COMPARED_SONGS }).some((id) => {
     const { title = '', album = '', artist = '', albumArtist = '' } = library.song(id)?.tags ?? {};
-    const names = [title, album, artist, albumArtist].map(plainName);
-    return names.some((name) => name === wanted || names.some((other) => name + other === wanted));
+    return SPELLINGS.some((keyOf) => {
+      const wanted = keyOf(words);
+      const names = [title, album, artist, albumArtist].map(keyOf);
+      return names.some((name) => name === wanted || names.some((other) => name + other === wanted));
+    });
   });
 }

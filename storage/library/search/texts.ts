@@ -11,7 +11,7 @@ import { Lists } from './lists.ts';
 import { THE, type Vocabulary } from './vocabulary.ts';
 import type { Words } from './words.ts';
 
-/** A text of TAG_CHARACTERS_MAX characters has at most 512 words of 5 bytes, and half as many joined spellings of
+/** A text of TAG_CHARACTERS_MAX characters has at most 512 words of 5 bytes, and at most as many joined spellings of
  *  three numbers. KEYWORDS_MAX keywords take 7 bytes each. */
 const ENCODED_BYTES_MAX = 16 * 1024;
 const HEADER_BYTES = 2;

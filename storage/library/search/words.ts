@@ -4,13 +4,14 @@
 // - Letters, digits and marks make words; everything else parts them.
 // - What stands together between spaces is also found in one: "AC/DC" is `ac`, `dc` and `acdc`, "don't" is `don`, `t` and
 //   `dont`. Letters that are drawn as signs are read: "P!nk" is `pink`, "Ke$ha" `kesha`, "Joey Bada$$" `badass`.
+// - A word with umlauts is also found with them written out: "Über" is `uber` and `ueber`.
 // - Scripts that put no spaces between words give every pair of neighbours, and the last character alone (the bigrams of
 //   Lucene's CJKAnalyzer; since a word is found by its beginning, single characters need no words of their own).
 // - "Rock & Rye", "Rock and Rye" and "Rock 'n' Rye" are one name to a listener. Each also has the word `&&`, which no letters
 //   spell. A query that joins words in any of these ways asks for it (query.ts).
 // - Signs standing alone ("÷", "I ♥ NY") are words; punctuation only where a text has nothing else ("!!!").
 import { TAG_CHARACTERS_MAX, WORD_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { fold } from '../../../lib/music/fold.ts';
+import { foldTyped, writtenOut } from '../../../lib/music/typed-letters.ts';
 import { simplified } from './chinese.ts';
 
 export interface Words {
@@ -125,9 +126,34 @@ function cutChunk(chunk: string, words: string[], joined: Joined[]): void {
 
 /** @param text anything, unpaired surrogates included; no more of it counts than a tag may have */
 export function wordsOf(text: string): Words {
+  const counted = text.slice(0, TAG_CHARACTERS_MAX);
+  const first = cutText(counted);
+  const spelled = writtenOut(counted);
+  if (spelled === counted) return first;
+
+  // Writing out an umlaut only lengthens its word, so both spellings have their words in the same places.
+  const second = cutText(spelled);
+  const joined = [...first.joined];
+  for (const [i, word] of second.words.entries()) if (word !== first.words[i]) joined.push({ first: i, count: 1, word });
+  for (const [i, one] of second.joined.entries()) if (one.count > 0 && one.word !== first.joined[i]?.word) joined.push(one);
+  return { words: first.words, joined };
+}
+
+/** The words that a query asks for, each also with its umlauts written out. "And" needn't match, unless there is no other word. */
+export function wantedWords(query: string): (readonly [word: string, spelled: string])[] {
+  const counted = query.slice(0, TAG_CHARACTERS_MAX);
+  const { words } = cutText(counted);
+  const spelled = writtenOut(counted);
+  const second = spelled === counted ? words : cutText(spelled).words;
+  const typed = words.map((word, i) => [word, second[i] ?? word] as const);
+  const said = typed.filter(([word]) => !isAnd(word));
+  return said.length > 0 ? said : typed;
+}
+
+function cutText(text: string): Words {
   const words: string[] = [];
   const joined: Joined[] = [];
-  const folded = simplified(fold(text.slice(0, TAG_CHARACTERS_MAX)));
+  const folded = simplified(foldTyped(text));
   const chunks: string[] = [];
   let start = 0;
   let plain = true;

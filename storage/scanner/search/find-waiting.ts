@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { QUERY_WORDS_MAX, REQUESTED_FILES_MAX, REQUESTED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { compareSortTexts } from '../../../lib/music/collation.ts';
 import { spacingsOf } from '../../../lib/music/spacings.ts';
-import { isAnd, wordsOf } from '../../library/search/words.ts';
+import { wantedWords, wordsOf } from '../../library/search/words.ts';
 import type { SeenFile } from '../folders/folder.ts';
 import { NAME_END, type WaitingFolder, type WaitingNames } from './waiting-names.ts';
 
@@ -34,24 +34,24 @@ const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\
 
 function parseQuery(query: string): Query | undefined {
   const typed = wordsOf(query).words.slice(0, QUERY_WORDS_MAX);
-  // Words for "and" needn't match, unless the query has no other words.
-  const said = typed.filter((word) => !isAnd(word));
-  const words = said.length > 0 ? said : typed;
+  const wanted = wantedWords(query).slice(0, QUERY_WORDS_MAX);
+  const words = wanted.map(([word]) => word);
   // One letter is only the start of what somebody is typing.
   if (/^[a-z\d]?$/.test(words.join(''))) return undefined;
 
   const spacings = spacingsOf(words);
-  const terms = words.map((word, i) => {
+  const terms = wanted.map((spellings, i) => {
     const respaced = spacings
       .filter(({ first, last }) => first === i || last === i)
       .map((spacing) => spacing.words.join(' ') + (spacing.isUnfinished ? '' : ' '));
-    return new RegExp(` (?:${[word, ...respaced].map(escaped).join('|')})`);
+    return new RegExp(` (?:${[...new Set(spellings), ...respaced].map(escaped).join('|')})`);
   });
 
   const wholeName = `${NAME_END} ${typed.join(' ')}${NAME_END}`;
   const rankOf = (text: string): number => {
     if (text.includes(wholeName)) return WHOLE_NAME;
-    return words.every((word) => text.includes(` ${word} `)) ? WHOLE_WORDS : BEGINNINGS;
+    const hasWholeWords = wanted.every((spellings) => spellings.some((word) => text.includes(` ${word} `)));
+    return hasWholeWords ? WHOLE_WORDS : BEGINNINGS;
   };
   return { terms, rankOf };
 }

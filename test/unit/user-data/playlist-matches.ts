@@ -354,3 +354,21 @@ t.test('a file with the same path and size is the song, however a server read it
   const garbled = { path: 'Dusk/a.mp3', title: '½ÇÂä', artist: 'ËÕÔÆ', durationMs: 90_000 };
   t.strictSame(await find([1, 2].map((sizeBytes) => ({ ...garbled, sizeBytes }))), ['/music/Dusk/a.mp3', undefined]);
 });
+
+t.test('names match with their umlauts written out, and from a Persian or an Arabic keyboard', async (t) => {
+  const { find } = await house(t, {
+    oil: { artist: 'Jörg Bär', title: 'Öl', album: 'Grün' },
+    over: { artist: 'Mueller', title: 'Ueber' },
+    night: { artist: 'علي كريم', title: 'شب ۱۲' },
+    pot: { artist: 'Ada Reed', title: 'Pot' },
+  });
+  const entries = [
+    { artist: 'Joerg Baer', title: 'Oel', album: 'Gruen' },
+    { artist: 'Jorg Bar', title: 'Ol' },
+    { artist: 'Müller', title: 'Über' },
+    { artist: 'علی کریم', title: 'شب 12' },
+    { title: 'Oel' },
+    { artist: 'Ada Reed', title: 'Poet' },
+  ];
+  t.strictSame(await find(entries), ['oil', 'oil', 'over', 'night', 'oil', undefined]);
+});

@@ -101,13 +101,15 @@ t.test('a song that is scheduled to follow without a gap takes a new gain until 
 });
 
 t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {
-  const { partsOf } = await webModule('components/search-matches.ts');
+  const { containsWords, partsOf } = await webModule('components/search-matches.ts');
   const marked = (text: string, words: string): string =>
     partsOf(text, words)
       .map((part: any) => (part.isFound ? `[${part.text}]` : part.text))
       .join('');
   t.equal(marked('Été (Live)', 'ete li'), '[Été] ([Li]ve)');
   t.equal(marked('Cafe\u0301 Blue', 'cafe b'), '[Cafe\u0301] [B]lue');
+  t.equal(marked('Grüne Oelmühle ۱۲', 'gruen öl 12'), '[Grün]e [Oel]mühle [۱۲]');
+  t.ok(containsWords('Grüne Oelmühle ۱۲', 'gruen öl 12'));
   t.equal(marked('Harbour', 'bour'), 'Harbour');
   t.equal(marked('한국 노래', '노'), '한국 [노]래');
   const text = fc.string({ unit: fc.constantFrom('a', 'B', 'é', 'e\u0301', ' ', '(', '-', '한', '𝒜', 'ß', '7') });

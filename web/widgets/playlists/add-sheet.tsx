@@ -12,7 +12,7 @@ import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { plain } from '../../components/search-matches.ts';
+import { containsWords, plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { createEmptyPlaylist } from '../../state/playlists/edit-playlists.ts';
@@ -86,7 +86,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
     .filter((one) => name !== '' || !isHidden(one))
-    .filter((one) => canEditSongs(one) && plain(one.name).includes(plain(name)))
+    .filter((one) => canEditSongs(one) && containsWords(one.name, name))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
   const isTaken = found.some((one) => isMine(one) && plain(one.name) === plain(name));
 

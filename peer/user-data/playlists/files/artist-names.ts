@@ -1,8 +1,9 @@
 // Finds artists by any of the names in a credit. Stores write "A, B" or "A;B" where tags have "A & B" or only "A".
 import { setImmediate } from 'node:timers/promises';
+import { bothSpellings } from '../../../../lib/music/typed-letters.ts';
 import type { Artist } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
-import { matchName } from './match-name.ts';
+import { matchName, nameInIds } from './match-name.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
 /** Stored ids depend on these separators, so add new ones to `BETWEEN_NAMES`. */
@@ -19,13 +20,14 @@ export const namesIn = (credit: string): readonly string[] => plainNames(credit.
 
 /** The plain name of the main artist, for stored ids. It must be the same in every release. */
 export const mainArtistKey = (credit: string): string =>
-  plainNames(credit.split(BETWEEN_NAMES_IN_IDS))[0] ?? matchName(credit);
+  credit.split(BETWEEN_NAMES_IN_IDS).map(nameInIds).find(Boolean) ?? nameInIds(credit);
 
 /** The first name in a credit, in its own spelling. Try the whole credit first, since "AC/DC" gives "AC". */
 export const firstArtist = (credit: string): string => credit.split(BETWEEN_NAMES)[0]?.trim() || credit;
 
 /** The whole credit and its names, since a band's own name may have a comma or a slash. */
-export const keysOf = (credit: string): ReadonlySet<string> => new Set([matchName(credit), ...namesIn(credit)]);
+export const keysOf = (credit: string): ReadonlySet<string> =>
+  new Set(bothSpellings(credit).flatMap((spelled) => [matchName(spelled), ...namesIn(spelled)]));
 
 const OTHER_SCRIPT = /(?!\p{Script=Latin})\p{Letter}/u;
 const BETWEEN_SORT_NAMES = /[;/&]|\s(?:feat|ft)\.?\s/i;

@@ -7,6 +7,7 @@ import type { Artist, LibrarySong } from '../../../../storage/library/album-arti
 import type { Catalog } from '../../../../storage/library/catalog.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
+import { bothSpellings } from '../../../../lib/music/typed-letters.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
 import { groupBy } from '../../../../lib/collections/group-by.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
@@ -87,10 +88,12 @@ function songsByTitle(artist: Artist, keyOf: TitleKey): ReadonlyMap<string, read
   for (const song of artist.songs) {
     const latin = latinName(song.title, () => song.furtherDetails.sort.title);
     for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
-      const key = keyOf(spelled);
-      const namesakes = titles.get(key);
-      if (namesakes) namesakes.push({ song, spelled });
-      else titles.set(key, [{ song, spelled }]);
+      const listed = { song, spelled };
+      for (const key of bothSpellings(spelled).map(keyOf)) {
+        const namesakes = titles.get(key);
+        if (namesakes) namesakes.push(listed);
+        else titles.set(key, [listed]);
+      }
     }
   }
   return titles;
@@ -104,9 +107,9 @@ function titleFinder(artistsOf: (credit: string) => CreditedArtists, keyOf: Titl
     const { exact, artists } = artistsOf(artist);
     if (artists.length === 0) return [];
 
-    const key = keyOf(title);
+    const keys = bothSpellings(title).map(keyOf);
     return artists.flatMap((one) =>
-      (titlesOf(one).get(key) ?? []).map(({ song, spelled }) => ({
+      [...new Set(keys.flatMap((key) => titlesOf(one).get(key) ?? []))].map(({ song, spelled }) => ({
         song: song.id,
         title: spelled,
         artist: one === exact ? artist : creditLike(artist, song),

@@ -1,7 +1,8 @@
 // Comparisons of known songs with an entry of a playlist file.
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
+import { inEitherSpelling, unifyArabic } from '../../../../lib/music/typed-letters.ts';
 import { withoutEdition } from '../../../../storage/library/names.ts';
-import { matchName } from './match-name.ts';
+import { isSameName, matchName } from './match-name.ts';
 import { isBy } from '../../../../storage/scanner/tags/path-words.ts';
 import { namesIn } from './artist-names.ts';
 import type { Credit } from '../../../../lib/music/credit.ts';
@@ -14,19 +15,24 @@ const DIFFERENCE_SECONDS = 5;
 /** Editions of an album may also fade a song out, or divide two songs, at different points. */
 const EDITION_DIFFERENCE_SECONDS = 20;
 
-export const isSameTitle = (a: string, b: string): boolean => readTitle(a).name === readTitle(b).name;
+export const isSameTitle = inEitherSpelling((a, b) => readTitle(a).name === readTitle(b).name);
 
 /** Whether two artists may be the same: "Nora Feld & Ivo Stern" fits "Nora Feld". An unknown artist fits everybody. */
-export const isSameArtist = (a: string, b: string): boolean => a === '' || b === '' || isBy(a, b) || isBy(b, a);
+export const isSameArtist = inEitherSpelling((one, other) => {
+  const a = unifyArabic(one.normalize('NFKD'));
+  const b = unifyArabic(other.normalize('NFKD'));
+  return a === '' || b === '' || isBy(a, b) || isBy(b, a);
+});
 
 const albumName = (album: string): string => matchName(withoutEdition(splitDisc(album).album));
+const isSameAlbum = inEitherSpelling((a, b) => albumName(a) === albumName(b));
 
 /** Whether the song is on the entry's album, in any edition. */
 const isOnAnyEdition = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
-  album !== '' && [song.album, song.latinAlbum].some((name) => name && albumName(name) === albumName(album));
+  album !== '' && [song.album, song.latinAlbum].some((name) => name && isSameAlbum(name, album));
 
 const isOnAlbum = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
-  album !== '' && matchName(splitDisc(album).album) === matchName(splitDisc(song.album).album);
+  album !== '' && isSameName(splitDisc(album).album, splitDisc(song.album).album);
 
 /** Difference of the lengths in whole seconds, since most playlists have no fractions. 0 when a length is unknown. */
 const secondsBetween = ({ durationMs = 0 }: PlaylistEntry, song: KnownSong): number =>
@@ -47,7 +53,7 @@ export function isGenericNamesake(entry: PlaylistEntry, song: KnownSong): boolea
 }
 
 /** Whether one credit is the other with more artists. "A, B" fits "A" and "B & A", but neither "B" nor "A & C". */
-function isSameCredit(wanted: string, known: string): boolean {
+const isSameCredit = inEitherSpelling((wanted, known) => {
   if (wanted === '' || known === '' || matchName(wanted) === matchName(known)) return true;
   const ours = namesIn(wanted);
   const theirs = namesIn(known);
@@ -55,7 +61,7 @@ function isSameCredit(wanted: string, known: string): boolean {
     ours.every((name) => theirs.includes(name)) ||
     (theirs.includes(ours[0] ?? '') && theirs.every((name) => ours.includes(name)))
   );
-}
+});
 
 /** Whether a song with the wanted name is also the wanted recording. */
 function isRecording(entry: PlaylistEntry, wanted: Credit, song: KnownSong): boolean {
@@ -95,6 +101,7 @@ export function recordingAmong(
 }
 
 const plainKey = (title: string): string => readTitle(plainTitle(title)).name;
+const hasSamePlainKey = inEitherSpelling((a, b) => plainKey(a) === plainKey(b));
 
 /** The song that an entry means, among songs with its main title. Within one album, in any edition, the lengths may
  *  differ more, and one side may lack the subtitle if no other song there has that main title. */
@@ -102,9 +109,9 @@ export function similarAmong(entry: PlaylistEntry, wanted: Credit, songs: readon
   if (songs.length === 0) return undefined;
 
   const name = plainKey(wanted.title);
-  const album = matchName(plainAlbum(entry.album ?? ''));
-  const hasName = (song: KnownSong): boolean => plainKey(song.title) === name;
-  const onAlbum = songs.filter((song) => album !== '' && matchName(plainAlbum(song.album)) === album);
+  const album = plainAlbum(entry.album ?? '');
+  const hasName = (song: KnownSong): boolean => hasSamePlainKey(song.title, wanted.title);
+  const onAlbum = songs.filter((song) => album !== '' && isSameName(plainAlbum(song.album), album));
 
   const names = new Set(onAlbum.map((song) => plainKey(song.title)));
   const main = mainTitle(wanted.title);

@@ -1,6 +1,6 @@
 // Finds downloads by words. Unlike a computer's search, it needs no index and tolerates no typos.
 import type { SongJson } from '../../../../lib/api/songs.ts';
-import { plainName } from '../../../../lib/music/names.ts';
+import { nameRanker, typedName } from '../../../../lib/music/typed-letters.ts';
 import { matcher } from '../../../../lib/music/word-matcher.ts';
 
 const textOfSong = ({ title, artist, album, albumArtist }: SongJson): string =>
@@ -15,12 +15,13 @@ function bestFirst<T extends object>(
   query: string,
   { nameOf, textOf }: Readonly<Record<'nameOf' | 'textOf', (item: T) => string>>,
 ): T[] {
-  const plain = plainName(query);
+  const isEmpty = typedName(query) === '';
+  const rankOf = nameRanker(query);
   const isAsTyped = matcher(query, textOf);
   const ranks: [T[], T[], T[], T[]] = [[], [], [], []];
   for (const item of items.filter(matcher(query, textOf, { respace: true }))) {
-    const name = plain && plainName(nameOf(item));
-    ranks[name === plain ? 0 : name.startsWith(plain) ? 1 : isAsTyped(item) ? 2 : 3].push(item);
+    const rank = isEmpty ? 0 : rankOf({ name: nameOf(item) });
+    ranks[rank < 2 || isAsTyped(item) ? rank : 3].push(item);
   }
   return ranks.flat();
 }

@@ -11,6 +11,8 @@ export interface PlaylistEntry {
   readonly album?: string;
   readonly track?: number;
   readonly durationMs?: number;
+  /** Where the song starts in its file, for a track of an album in one file. */
+  readonly startMs?: number;
   /** The size of the song's file, which only music servers give. */
   readonly sizeBytes?: number;
 }

@@ -14,7 +14,7 @@ import { listingsBelow, namesBeside, playlistsIn, readPlaylistBytes } from './pl
 export interface PlaylistFilesOptions {
   /** Music folders. */
   readonly folders: () => readonly string[];
-  readonly files: Pick<FileStore, 'get' | 'paths' | 'pathsOfFile'>;
+  readonly files: Pick<FileStore, 'get' | 'paths' | 'pathsOfFile' | 'pathsWithCue'>;
   readonly catalog: () => Promise<Pick<Catalog, 'library' | 'search' | 'song'>>;
 }
 

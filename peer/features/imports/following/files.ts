@@ -15,6 +15,7 @@ import {
   playlistsIn,
   readPlaylistBytes,
 } from '../../../library/playlist-search.ts';
+import { endsInTrack } from '../../../user-data/playlists/files/location.ts';
 import { calledBy } from '../../../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../../user-data/playlists/files/read.ts';
 import type { FileSource } from '../../../user-data/playlists/follow-records.ts';
@@ -46,6 +47,7 @@ function isCutOff(text: string): boolean {
   if (/^\s*</.test(text)) return !/<\/(?:[\w.-]+:)?(?:playlist|smil)\s*>/i.test(text);
   const last = text.slice(Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1).trim();
   if (last.startsWith('#')) return /^#EXTINF/i.test(last);
+  if (endsInTrack(last)) return false;
   // A cue sheet, a URL or a PLS field may end a complete file. Any other last entry must have an audio extension.
   const isOtherLine = /\.cue$|^(?:(?!file:)\w+:\/\/|(?:title\d+|length\d+|numberofentries|version)\s*=)/i.test(last);
   return last !== '' && !isOtherLine && !isAudioExtension(/\.([\w+]+)"?$/.exec(last)?.[1] ?? '');

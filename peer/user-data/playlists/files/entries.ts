@@ -4,7 +4,7 @@ import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import type { PlaylistEntry } from '../../../../lib/music/playlist-entry.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
-import { pathIn, songPathInUrl } from './location.ts';
+import { endsInTrack, pathIn, songPathInUrl } from './location.ts';
 import { PathGuesses } from './path-guesses.ts';
 import { meaningOf } from './readings.ts';
 import { isNameless, withoutPlaceholders } from './untagged.ts';
@@ -27,6 +27,12 @@ export interface RawEntry extends Omit<PlaylistEntry, 'path'> {
   readonly label?: string | undefined;
 }
 
+/** The start time in one of the options that VLC writes for an entry. Empty for any other option. */
+export function startIn(option: string): Pick<PlaylistEntry, 'startMs'> {
+  const seconds = /^start-time=(\d{1,9}(?:\.\d+)?)$/.exec(option.trim())?.[1];
+  return seconds === undefined ? {} : { startMs: Math.round(Number(seconds) * 1_000) };
+}
+
 /** @throws PeerError TOO_LARGE */
 export function refuseMoreThan(most: number, what: 'entries' | 'songs'): never {
   const count = `${most.toLocaleString('en')} ${what}`;
@@ -41,7 +47,7 @@ export class Entries {
   #read = 0;
 
   /** @throws PeerError TOO_LARGE */
-  add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0 }: RawEntry): void {
+  add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0, startMs }: RawEntry): void {
     this.#read += 1;
     if (this.#read > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
 
@@ -63,6 +69,7 @@ export class Entries {
       ...(tidyAlbum && { album: tidyAlbum }),
       ...(track > 0 && { track }),
       ...(durationMs > 0 && { durationMs }),
+      ...(startMs !== undefined && { startMs }),
     });
   }
 }
@@ -85,9 +92,12 @@ export function calledBy(listed: PlaylistEntry): CalledSong {
   // A single folder may be named after anything, but two folders are an artist and an album.
   const isFolderName = guess?.album === '' && !nameOf(path).includes(artist);
 
+  // A title that is guessed from the path of a cue track would be its album's.
+  const trackName = entry.title === undefined && endsInTrack(path) ? path.split(/[\\/]/).at(-1) : undefined;
+
   return {
     artist: entry.artist ?? (isFolderName ? '' : tidy(artist)),
-    title: tidy(title || nameOf(path) || path),
+    title: tidy(trackName ?? (title || nameOf(path) || path)),
     album: entry.album ?? (entry.artist === undefined ? tidy(guess?.album ?? '') : ''),
     durationMs,
   };

@@ -1,10 +1,12 @@
 // The songs that the entries of a playlist file are compared with: files on this disk by their paths, and songs of all
 // machines by their tags.
+import { dirname, join } from 'node:path';
 import type { SongId } from '../../../../lib/ids.ts';
-import type { FileDescription } from '../../../../lib/music/song.ts';
+import { CUE_FRAMES_PER_SECOND, type FileDescription } from '../../../../lib/music/song.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
 import type { Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../../storage/library/catalog.ts';
+import { cueTrackId } from '../../../../storage/library/entries.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
 import { bothSpellings } from '../../../../lib/music/typed-letters.ts';
@@ -12,6 +14,7 @@ import { artistIdOf } from '../../../../storage/library/names.ts';
 import { groupBy } from '../../../../lib/collections/group-by.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 import { artistsByName, keysOf, latinKeysOf, latinName } from './artist-names.ts';
+import { isSheetPath } from './location.ts';
 import { mainTitle, readTitle } from './store-title.ts';
 
 export interface KnownSong {
@@ -27,10 +30,27 @@ export interface KnownSong {
   readonly sizeBytes?: number;
 }
 
+/** A track of a cue sheet. */
+export interface KnownTrack extends KnownSong {
+  readonly number: number;
+  readonly startMs: number;
+  readonly tracksInSheet: number;
+}
+
+/** A whole file, with its tracks if a cue sheet divides it. */
+export interface KnownFileSong extends KnownSong {
+  readonly tracks?: readonly KnownTrack[];
+  /** Set for a sheet that divides several files, so that no one song holds all of it. */
+  readonly hasSeveralFiles?: boolean;
+}
+
 export interface KnownSongs {
   /** Paths of all music files on this disk, some at a time. */
   paths(): AsyncIterable<readonly string[]>;
-  at(path: string): Promise<KnownSong | undefined>;
+  /** Paths of the cue sheets that divide files on this disk. */
+  sheets(): Promise<Iterable<string>>;
+  /** @param path of a music file or a cue sheet */
+  at(path: string): Promise<KnownFileSong | undefined>;
   /** Songs by any of these artists with this title, in any version. A call takes microseconds. */
   titled(tags: { readonly artist: string; readonly title: string }): readonly KnownSong[];
   /** Like `titled`, but ignores subtitles. */
@@ -52,6 +72,16 @@ const knownSong = ({ song, tags: { title, artist, album }, durationMs }: FileDes
   durationMs,
 });
 
+function knownTrack(track: FileDescription, i: number): KnownTrack {
+  return {
+    ...knownSong(track),
+    song: cueTrackId(track.song, i + 1),
+    number: track.tags.track,
+    startMs: ((track.excerpt?.startFrames ?? 0) * 1_000) / CUE_FRAMES_PER_SECOND,
+    tracksInSheet: track.details.tracks,
+  };
+}
+
 /** A song's credit, with those of its artists in Latin letters that the wanted credit spells that way. */
 function creditLike(wanted: string, song: LibrarySong): string {
   return song.artists.reduce((credit, { of, text }) => {
@@ -61,7 +91,7 @@ function creditLike(wanted: string, song: LibrarySong): string {
 }
 
 export interface KnownSongsOptions {
-  readonly files: Pick<FileStore, 'paths' | 'get'>;
+  readonly files: Pick<FileStore, 'paths' | 'pathsWithCue' | 'get'>;
   readonly catalog: Pick<Catalog, 'library' | 'search'>;
 }
 
@@ -129,6 +159,18 @@ function trackOfFile({ song, tags }: FileDescription, library: Library): SongId 
   return [song, ...library.recordings.tracksOf(song)].find(isOnAlbum);
 }
 
+/** The paths of the files that each cue sheet divides, by the sheet's path. */
+async function filesBySheet(files: KnownSongsOptions['files']): Promise<ReadonlyMap<string, readonly string[]>> {
+  const bySheet = new Map<string, string[]>();
+  for (const path of await files.pathsWithCue()) {
+    const name = (await files.get(path))?.sidecars?.sheet;
+    if (name === undefined) continue;
+    const sheet = join(dirname(path), name);
+    bySheet.set(sheet, [...(bySheet.get(sheet) ?? []), path]);
+  }
+  return bySheet;
+}
+
 export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise<KnownSongs> {
   const library = await catalog.library();
   const byName = await artistsByName(library);
@@ -139,15 +181,30 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
   });
 
+  const fileAt = async (path: string): Promise<KnownFileSong | undefined> => {
+    const { description, cue, sizeBytes = 0 } = (await files.get(path)) ?? {};
+    if (!description) return undefined;
+    const song = trackOfFile(description, library);
+    const tracks = cue?.tracks.map(knownTrack);
+    return { ...knownSong(description), sizeBytes, ...(song && { song }), ...(tracks && { tracks }) };
+  };
+
+  let bySheet: ReturnType<typeof filesBySheet> | undefined;
+  const sheets = (): ReturnType<typeof filesBySheet> => (bySheet ??= filesBySheet(files));
+  const sheetAt = async (path: string): Promise<KnownFileSong | undefined> => {
+    const divided = await Promise.all(((await sheets()).get(path) ?? []).map(fileAt));
+    // An album that is there in two formats has each track twice.
+    const byNumber = new Map(divided.flatMap((file) => file?.tracks ?? []).map((track) => [track.number, track]));
+    const tracks = [...byNumber.values()].sort((a, b) => a.number - b.number);
+    const file = divided.at(-1);
+    return file && { ...file, tracks, hasSeveralFiles: tracks.length > (file.tracks?.length ?? 0) };
+  };
+
   let bySize: ReadonlyMap<number, readonly LibrarySong[]> | undefined;
   return {
     paths: () => files.paths(),
-    async at(path) {
-      const { description, sizeBytes = 0 } = (await files.get(path)) ?? {};
-      if (!description) return undefined;
-      const song = trackOfFile(description, library);
-      return { ...knownSong(description), sizeBytes, ...(song && { song }) };
-    },
+    sheets: async () => (await sheets()).keys(),
+    at: (path) => (isSheetPath(path) ? sheetAt(path) : fileAt(path)),
     titled: titleFinder(artistsOf, (title) => readTitle(title).name),
     withMainTitle: titleFinder(artistsOf, mainTitle),
     sized(bytes) {

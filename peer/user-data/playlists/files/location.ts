@@ -46,3 +46,10 @@ export function songPathInUrl(location: string): string | undefined {
   const url = unquoted(location.slice(0, PATH_CHARACTERS_MAX));
   return URL.canParse(url) ? SONG_IN_URL.exec(unescaped(new URL(url).pathname))?.[0] : undefined;
 }
+
+export const isSheetPath = (path: string): boolean => /\.cue$/i.test(path);
+
+/** The end of a path that names a cue track: "/track0003" with its position, or "#20-34" with its seconds. */
+export const TRACK_IN_PATH = /(?<=\.\w{2,4})(?:[\\/]track(\d{4})|#(\d+(?:\.\d+)?)-\d+(?:\.\d+)?)$/;
+
+export const endsInTrack = (path: string): boolean => TRACK_IN_PATH.test(path);

@@ -10,18 +10,19 @@ import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
 import { creditIn } from '../../../../lib/music/credit.ts';
 import { isAudioExtension } from '../../../../storage/scanner/formats/formats.ts';
-import { Entries, type Listing } from './entries.ts';
+import { Entries, type Listing, startIn } from './entries.ts';
 import { pathIn } from './location.ts';
 
 /** The description of the next path, gathered from the comments before it. */
 interface Description {
   readonly text?: string;
   readonly durationMs?: number;
+  readonly startMs?: number;
   readonly artist?: string;
   readonly album?: string;
 }
 
-const DIRECTIVE = /^#(EXTINF|EXTALB|EXTART|PLAYLIST)\s*:(.*)$/i;
+const DIRECTIVE = /^#(EXTINF|EXTALB|EXTART|EXTVLCOPT|PLAYLIST)\s*:(.*)$/i;
 /** The value of #EXTINF: a length, attributes, a comma and a text. The attributes may hold commas in quotes. */
 const DESCRIPTION = /^\s*(-?[\d.]*)((?:\s+[^\s",=]+=(?:"[^"]*"|[^\s",]*))*)\s*,(.*)$/;
 
@@ -60,6 +61,7 @@ export function readM3u(text: string, entries = new Entries(), neighbours?: read
       ...credit,
       album: said.album ?? '',
       durationMs: said.durationMs ?? 0,
+      ...(said.startMs !== undefined && { startMs: said.startMs }),
     });
     said = {};
   };
@@ -76,6 +78,9 @@ export function readM3u(text: string, entries = new Entries(), neighbours?: read
         break;
       case 'EXTART':
         said = { ...said, artist: tidy(value) };
+        break;
+      case 'EXTVLCOPT':
+        said = { ...said, ...startIn(value) };
         break;
       case 'PLAYLIST':
         name = value;

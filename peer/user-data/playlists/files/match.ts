@@ -5,6 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../../../lib/ids.ts';
 import { plainName } from '../../../../lib/music/names.ts';
 import { withoutGuests } from '../../../../storage/library/names.ts';
+import { fileEntryOf, songIn } from './cue-entries.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong, KnownSongs } from './known-songs.ts';
 import {
@@ -16,6 +17,7 @@ import {
   recordingAmong,
   similarAmong,
 } from './likeness.ts';
+import { endsInTrack, isSheetPath } from './location.ts';
 import { namesOtherArtist } from './other-artist.ts';
 import { partsOf, PathEnds } from './path-ends.ts';
 import { PathGuesses } from './path-guesses.ts';
@@ -65,19 +67,24 @@ export async function matchEntries(
   { songs, folder = '' }: MatchOptions,
 ): Promise<Match[]> {
   const files = new PathEnds();
+  const sheets = new PathEnds();
   const guesses = new PathGuesses();
   const wanted: Wanted[] = [];
   for await (const entry of inTurns(entries)) {
     const isRelative = entry.path !== undefined && !ABSOLUTE.test(entry.path);
     const whole = isRelative ? { ...entry, path: `${folder}/${entry.path}` } : entry;
+    const inFile = fileEntryOf(whole);
     // Most playlists come from this machine, so their paths are right. Nothing else has to be searched then.
-    const here = whole.path === undefined ? undefined : await songs.at(normalize(whole.path));
+    const here = inFile.path === undefined ? undefined : songIn(await songs.at(normalize(inFile.path)), inFile);
+
     wanted.push({ entry, whole, here });
-    if (whole.path === undefined || here !== undefined) continue;
-    files.want(whole.path);
-    guesses.add(whole.path);
+    if (inFile.path === undefined || here !== undefined) continue;
+    files.want(inFile.path);
+    if (isSheetPath(inFile.path)) sheets.want(inFile.path);
+    guesses.add(inFile.path);
   }
   if (files.isWanted) for await (const some of songs.paths()) for (const path of some) files.add(path);
+  if (sheets.isWanted) for await (const path of inTurns(await songs.sheets())) sheets.add(path);
 
   const matches: Match[] = [];
   let extraSearches = 0;
@@ -85,9 +92,12 @@ export async function matchEntries(
     byName(meaning, songs) ??
     (meaning.artist === '' || extraSearches++ < EXTRA_SEARCHES_MAX ? bySearch(meaning, songs) : undefined);
   const findTagged = async (entry: PlaylistEntry, whole: PlaylistEntry): Promise<KnownSong | undefined> => {
-    const file = await amongFiles({ entry, whole }, { files, guesses, songs });
+    const file = await amongFiles({ entry, whole }, { files, sheets, guesses, songs });
     if (file) return file;
-    const meaning = meaningOf(whole, guesses);
+
+    // The path of a cue track would only lead to the track that its album is named after.
+    const { path: _path, ...tags } = whole;
+    const meaning = meaningOf((await isCueTrack(whole, { files, songs })) ? tags : whole, guesses);
     const found = (await byTags(meaning)) ?? bySize(meaning, songs);
     return found ?? similarAmong(meaning.entry, meaning, meaning.artist ? songs.withMainTitle(meaning) : []);
   };
@@ -96,7 +106,7 @@ export async function matchEntries(
     const meaning = meaningOf(real, guesses);
     const sized = bySize(meaning, songs);
     if (sized) return sized;
-    const file = await amongFiles({ entry: real, whole: real }, { files, guesses, songs });
+    const file = await amongFiles({ entry: real, whole: real }, { files, sheets, guesses, songs });
     if (file && (hasSizeOf(real, file) || hasLengthOf(real, file))) return file;
     if (isNameless(meaning)) return real.artist ? findTagged(entry, entry) : undefined;
     // Some files really have "[unknown]" in their tags.
@@ -112,23 +122,37 @@ export async function matchEntries(
 
 interface Paths {
   readonly files: PathEnds;
+  readonly sheets: PathEnds;
   readonly guesses: PathGuesses;
   readonly songs: KnownSongs;
 }
 
+/** Whether an entry's path names a cue track, or it has a title and leads to a file that a sheet divides. */
+async function isCueTrack({ path, title }: PlaylistEntry, among: Pick<Paths, 'files' | 'songs'>): Promise<boolean> {
+  if (path === undefined) return false;
+  if (endsInTrack(path)) return true;
+  const [alike] = title === undefined ? [] : among.files.alike(path).paths;
+  return alike !== undefined && Boolean((await among.songs.at(alike))?.tracks?.length);
+}
+
 /** Finds the song among the files on this disk whose paths end like the entry's. A file of the entry's size wins. */
 async function amongFiles(
-  { entry: written, whole: entry }: Omit<Wanted, 'here'>,
-  { files, guesses, songs }: Paths,
+  wanted: Omit<Wanted, 'here'>,
+  { files, sheets, guesses, songs }: Paths,
 ): Promise<KnownSong | undefined> {
+  const written = fileEntryOf(wanted.entry);
+  const entry = fileEntryOf(wanted.whole);
   if (entry.path === undefined) return undefined;
-  const { paths, isNameAlone } = files.alike(entry.path);
+
+  // A sheet that isn't here may be named after its audio file.
+  const alikeSheets = isSheetPath(entry.path) ? sheets.alike(entry.path) : undefined;
+  const { paths, isNameAlone } = alikeSheets?.paths.length ? alikeSheets : files.alike(entry.path);
   const fitsFolders = (song: KnownSong): boolean =>
     isSameArtist(certainArtist(entry, guesses), song.artist) &&
     !isGenericNamesake(meaningOf(entry, guesses).entry, song);
   const known: KnownSong[] = [];
   for (const path of paths) {
-    const song = await songs.at(path);
+    const song = songIn(await songs.at(path), entry);
     if (song && hasSizeOf(entry, song)) return song;
     if (song === undefined || isOtherSong(entry, song)) continue;
     if (isNameAlone ? fitsFolders(song) : !namesOtherArtist(meaningOf(written, guesses), song, path)) known.push(song);

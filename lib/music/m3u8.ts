@@ -22,7 +22,7 @@ function pathLine(path: string): string {
 }
 
 /** The lines of one song. A song without a path has only its description, which other players ignore. */
-function linesOf({ path = '', title = '', artist = '', album = '', durationMs = 0 }: PlaylistEntry): string[] {
+function linesOf({ path = '', title = '', artist = '', album = '', durationMs = 0, songId }: PlaylistEntry): string[] {
   const credit = { artist: tidy(artist), title: tidy(title) };
   const text = credit.artist && credit.title ? `${credit.artist} - ${credit.title}` : credit.title;
   const read = creditIn(text, { path });
@@ -31,6 +31,8 @@ function linesOf({ path = '', title = '', artist = '', album = '', durationMs = 
     // A name with a hyphen could be divided in the wrong place, so the artist gets a line of its own.
     ...(read.artist === credit.artist && read.title === credit.title ? [] : [`#EXTART:${credit.artist}`]),
     ...(album === '' ? [] : [`#EXTALB:${tidy(album)}`]),
+    // Tags can't tell apart the parts of a work that have one title and length.
+    ...(songId === undefined ? [] : [`#SPOTIFY-PEER-SONG:${songId}`]),
     ...(path === '' ? [] : [pathLine(path)]),
   ];
 }

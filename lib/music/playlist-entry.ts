@@ -1,4 +1,5 @@
 // The description of a song in a playlist file or an import.
+import type { SongId } from '../ids.ts';
 
 /** A song, as the file describes it. Fields that the file does not have are missing. */
 export interface PlaylistEntry {
@@ -11,6 +12,8 @@ export interface PlaylistEntry {
   readonly album?: string;
   readonly track?: number;
   readonly durationMs?: number;
+  /** The song's id, which only our own exports give. */
+  readonly songId?: SongId;
   /** Where the song starts in its file, for a track of an album in one file. */
   readonly startMs?: number;
   /** The size of the song's file, which only music servers give. */

@@ -168,7 +168,8 @@ export class Collection {
   /** Finds or adds a song, and counts the mention. */
   #mention(song: ImportedSong): { key: string; collected: Collected } {
     // Untagged songs on a server may differ only in size, and the tracks of one file only in their start or number.
-    const mark = song.sizeBytes || song.startMs || (song.title === undefined && song.track);
+    // The parts of a work in our own export may differ only in their ids.
+    const mark = song.songId || song.sizeBytes || song.startMs || (song.title === undefined && song.track);
     const key = mark ? `${keyOf(song)}\n${mark}` : keyOf(song);
     const collected = this.songs.get(key) ?? { song, mentions: 0 };
     this.songs.set(key, collected);

@@ -2,10 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { cueTrack } from '../../fixtures/music/cue.ts';
-import { home } from '../../fixtures/whole-peer.ts';
+import { cueSheet, cueTrack } from '../../fixtures/music/cue.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const FILE = 'Ada Reed/Reeds.flac';
 const SHEET = 'Ada Reed/Reeds.cue';
@@ -50,7 +51,7 @@ t.test('a playlist gets the cue tracks that it names, whether it is imported, up
   for (const [name, [lines]] of Object.entries(PLAYLISTS)) write(name, lines);
 
   const { api, run } = await computer(t, 'attic', folders);
-  const songsOf = async ({ id }: { readonly id: string }): Promise<string> =>
+  const titlesIn = async ({ id }: { readonly id: string }): Promise<string> =>
     (await api.get(`playlists/${id}`)).items
       .map(({ song }: any) => (song?.durationMs > 30_000 ? 'all' : (song?.title ?? '?')))
       .join(' ');
@@ -67,9 +68,36 @@ t.test('a playlist gets the cue tracks that it names, whether it is imported, up
     };
     for (const [how, body] of Object.entries(bodies)) {
       const label = `${name} ${how}`;
-      t.equal(await songsOf(await api.act('playlists/import', { ...body, name: label })), songs, label);
+      t.equal(await titlesIn(await api.act('playlists/import', { ...body, name: label })), songs, label);
     }
     const withFolder = imported.find((list: any) => name.startsWith(`${list.name}.`));
-    t.equal(await songsOf(withFolder), songs, `${name} in an import of the folder`);
+    t.equal(await titlesIn(withFolder), songs, `${name} in an import of the folder`);
   }
+});
+
+t.test('an exported playlist comes back exactly, even if its tracks have the same title and length', async (t) => {
+  const folders = await home(t);
+  mkdirSync(folders.music, { recursive: true });
+  writeFileSync(join(folders.music, 'Suite.flac'), flac({ seconds: 3 }));
+  writeFileSync(join(folders.music, 'Suite.cue'), cueSheet('Suite.flac', ['Part', 'Part', 'Part']));
+  const { api, run, peer } = await computer(t, 'attic', folders);
+  const ids = (await songsOf(peer)).map(({ id }) => id);
+  const songs = [ids[2], ids[0], ids[1], ids[2]];
+  await api.act('playlists', { name: 'Parts', songs });
+  const idsIn = async (id: string): Promise<string[]> =>
+    (await api.get(`playlists/${id}`)).items.map(({ song }: any) => song?.id);
+
+  const { stdout } = await run('playlist', 'export', 'Parts', '--profile', 'Anna');
+  writeFileSync(join(folders.music, 'Copy.m3u8'), stdout.replace('#PLAYLIST:Parts', '#PLAYLIST:Copy'));
+  await run('import', folders.music, '--profile', 'Anna');
+  const copy = (await api.get('playlists')).find(({ name }: any) => name === 'Copy');
+  t.same(await idsIn(copy.id), songs, 'in an import of the folder');
+
+  const upload = async (name: string, text: string): Promise<string[]> => {
+    const content = Buffer.from(text).toString('base64');
+    return idsIn((await api.act('playlists/import', { path: 'Parts.m3u8', name, content })).id);
+  };
+  t.same(await upload('Uploaded', stdout), songs);
+  const foreign = await upload('Foreign', stdout.replaceAll(/(?<=-SONG:)\w+/g, '0'.repeat(32)));
+  t.ok(ids.includes(foreign[0] as SongId), 'a song with an unknown id is found by its tags');
 });

@@ -47,7 +47,7 @@ export class Entries {
   #read = 0;
 
   /** @throws PeerError TOO_LARGE */
-  add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0, startMs }: RawEntry): void {
+  add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0, startMs, songId }: RawEntry): void {
     this.#read += 1;
     if (this.#read > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
 
@@ -70,6 +70,7 @@ export class Entries {
       ...(track > 0 && { track }),
       ...(durationMs > 0 && { durationMs }),
       ...(startMs !== undefined && { startMs }),
+      ...(songId && { songId }),
     });
   }
 }

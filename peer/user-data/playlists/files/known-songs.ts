@@ -51,6 +51,8 @@ export interface KnownSongs {
   sheets(): Promise<Iterable<string>>;
   /** @param path of a music file or a cue sheet */
   at(path: string): Promise<KnownFileSong | undefined>;
+  /** The song with this id, on any computer. */
+  withId(id: SongId): KnownSong | undefined;
   /** Songs by any of these artists with this title, in any version. A call takes microseconds. */
   titled(tags: { readonly artist: string; readonly title: string }): readonly KnownSong[];
   /** Like `titled`, but ignores subtitles. */
@@ -205,6 +207,12 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     paths: () => files.paths(),
     sheets: async () => (await sheets()).keys(),
     at: (path) => (isSheetPath(path) ? sheetAt(path) : fileAt(path)),
+    withId(id) {
+      const song = library.song(id);
+      if (song === undefined) return undefined;
+      const { title, credit, album, durationMs } = song;
+      return { song: id, title, artist: credit.text, album: album?.text ?? '', durationMs };
+    },
     titled: titleFinder(artistsOf, (title) => readTitle(title).name),
     withMainTitle: titleFinder(artistsOf, mainTitle),
     sized(bytes) {

@@ -6,6 +6,7 @@
 //     Nora Feld/Blue Hour/01 Lantern Street.mp3
 //
 // There is no standard. Radio programs put attributes between the length and the comma.
+import { isId, type SongId } from '../../../../lib/ids.ts';
 import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
 import { creditIn } from '../../../../lib/music/credit.ts';
@@ -18,11 +19,12 @@ interface Description {
   readonly text?: string;
   readonly durationMs?: number;
   readonly startMs?: number;
+  readonly songId?: SongId;
   readonly artist?: string;
   readonly album?: string;
 }
 
-const DIRECTIVE = /^#(EXTINF|EXTALB|EXTART|EXTVLCOPT|PLAYLIST)\s*:(.*)$/i;
+const DIRECTIVE = /^#(EXTINF|EXTALB|EXTART|EXTVLCOPT|PLAYLIST|SPOTIFY-PEER-SONG)\s*:(.*)$/i;
 /** The value of #EXTINF: a length, attributes, a comma and a text. The attributes may hold commas in quotes. */
 const DESCRIPTION = /^\s*(-?[\d.]*)((?:\s+[^\s",=]+=(?:"[^"]*"|[^\s",]*))*)\s*,(.*)$/;
 
@@ -62,6 +64,7 @@ export function readM3u(text: string, entries = new Entries(), neighbours?: read
       album: said.album ?? '',
       durationMs: said.durationMs ?? 0,
       ...(said.startMs !== undefined && { startMs: said.startMs }),
+      ...(said.songId && { songId: said.songId }),
     });
     said = {};
   };
@@ -81,6 +84,9 @@ export function readM3u(text: string, entries = new Entries(), neighbours?: read
         break;
       case 'EXTVLCOPT':
         said = { ...said, ...startIn(value) };
+        break;
+      case 'SPOTIFY-PEER-SONG':
+        if (isId(value.trim())) said = { ...said, songId: value.trim() as SongId };
         break;
       case 'PLAYLIST':
         name = value;

@@ -57,7 +57,7 @@ interface Wanted {
   readonly entry: PlaylistEntry;
   /** The entry with an absolute path, if the folder of the playlist is known. */
   readonly whole: PlaylistEntry;
-  /** The song at exactly that path. */
+  /** The song at exactly that path, or else the one with the entry's id. */
   readonly here: KnownSong | undefined;
 }
 
@@ -75,7 +75,8 @@ export async function matchEntries(
     const whole = isRelative ? { ...entry, path: `${folder}/${entry.path}` } : entry;
     const inFile = fileEntryOf(whole);
     // Most playlists come from this machine, so their paths are right. Nothing else has to be searched then.
-    const here = inFile.path === undefined ? undefined : songIn(await songs.at(normalize(inFile.path)), inFile);
+    const atPath = inFile.path === undefined ? undefined : songIn(await songs.at(normalize(inFile.path)), inFile);
+    const here = atPath ?? (entry.songId && songs.withId(entry.songId));
 
     wanted.push({ entry, whole, here });
     if (inFile.path === undefined || here !== undefined) continue;

@@ -3,7 +3,8 @@
 import type { AlbumJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { NOT_IN_NAMES } from '../../lib/music/names.ts';
-import { foldTyped, inEitherSpelling, isTypedName } from '../../lib/music/typed-letters.ts';
+import { foldTyped, isTypedName } from '../../lib/music/searched-names.ts';
+import { inEitherSpelling } from '../../lib/music/typed-letters.ts';
 import type { Client } from '../client.ts';
 import { isIdOf, search } from './albums.ts';
 import { bestSong, songById } from './songs.ts';

@@ -4,7 +4,8 @@ import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/pla
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { foldTyped, inEitherSpelling } from '../../lib/music/typed-letters.ts';
+import { foldTyped } from '../../lib/music/searched-names.ts';
+import { inEitherSpelling } from '../../lib/music/typed-letters.ts';
 import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';

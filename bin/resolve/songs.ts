@@ -3,7 +3,7 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
-import { isTypedName } from '../../lib/music/typed-letters.ts';
+import { isTypedName } from '../../lib/music/searched-names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';

@@ -1,7 +1,5 @@
 // Letters and digits that keyboards write in two ways. Searches and imports take them as one. `fold` and `plainName`
 // can't, because ids are derived from them.
-import { fold } from './fold.ts';
-import { plainName } from './names.ts';
 
 /** Forms of yeh, kaf, heh and alef, each with the one that stands for it. `fold` has removed any hamza already. */
 const LETTERS: Readonly<Record<string, string>> = {
@@ -22,12 +20,6 @@ const oneForm = (character: string): string => LETTERS[character] ?? String(char
 /** Makes the Persian and Arabic forms of letters and digits equal, in a text that has lost its accents. */
 export const unifyArabic = (folded: string): string =>
   ARABIC.test(folded) ? folded.replace(ARABIC_FORMS, oneForm) : folded;
-
-/** `fold` for searches. */
-export const foldTyped = (text: string): string => unifyArabic(fold(text));
-
-/** `plainName` for searches. */
-export const typedName = (text: string): string => unifyArabic(plainName(text));
 
 const UMLAUT = /[äöüÄÖÜ\u0308]/;
 
@@ -54,27 +46,3 @@ export const inEitherSpelling =
   (matches: Comparison): Comparison =>
   (one, other) =>
     matches(one, other) || ((UMLAUT.test(one) || UMLAUT.test(other)) && matches(writtenOut(one), writtenOut(other)));
-
-export const isTypedName: Comparison = inEitherSpelling((name, typed) => typedName(name) === typedName(typed));
-
-interface Named {
-  readonly name: string;
-  /** The result of `plainName`, if it is at hand. */
-  readonly plainName?: string;
-}
-
-/** Makes a function that gives 0 for exactly the typed name, 1 for a name that begins with it, and 2 for any other. */
-export function nameRanker(typed: string): (named: Named) => 0 | 1 | 2 {
-  const first = typedName(typed);
-  const second = typedName(writtenOut(typed));
-  const mayMeanUmlaut = /[aou]e/.test(second);
-
-  return (named) => {
-    const name = unifyArabic(named.plainName ?? plainName(named.name));
-    if (name === first) return 0;
-
-    const spelled = mayMeanUmlaut ? typedName(writtenOut(named.name)) : name;
-    if (spelled === second) return 0;
-    return name.startsWith(first) || spelled.startsWith(second) ? 1 : 2;
-  };
-}

@@ -2,7 +2,8 @@
 import { QUERY_WORDS_MAX } from '../limits.ts';
 import { NOT_IN_NAMES } from './names.ts';
 import { hasSpacing, spacingsOf } from './spacings.ts';
-import { bothSpellings, foldTyped, writtenOut } from './typed-letters.ts';
+import { foldTyped } from './searched-names.ts';
+import { bothSpellings, writtenOut } from './typed-letters.ts';
 
 /** Scripts that put no spaces between words, so that a match may begin anywhere. */
 const UNSPACED = /[\p{sc=Han}\p{scx=Hira}\p{sc=Hang}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;

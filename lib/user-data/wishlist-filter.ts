@@ -1,6 +1,7 @@
 // Filters and pages a wishlist's rows, in the same way on a computer and in a browser that is away from home.
 import type { WishlistAlbumJson, WishlistJson } from '../api/wishlist.ts';
-import { foldTyped, inEitherSpelling } from '../music/typed-letters.ts';
+import { foldTyped } from '../music/searched-names.ts';
+import { inEitherSpelling } from '../music/typed-letters.ts';
 import { matcher } from '../music/word-matcher.ts';
 
 export interface WishlistFilter {

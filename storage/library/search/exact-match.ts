@@ -1,5 +1,6 @@
 // Whether the library has just what a search names, so that there is no need to wait for a scan.
-import { typedName, writtenOut } from '../../../lib/music/typed-letters.ts';
+import { typedName } from '../../../lib/music/searched-names.ts';
+import { writtenOut } from '../../../lib/music/typed-letters.ts';
 import type { Library } from '../library.ts';
 
 /** An exact match is among the first results. */

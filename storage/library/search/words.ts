@@ -11,7 +11,8 @@
 //   spell. A query that joins words in any of these ways asks for it (query.ts).
 // - Signs standing alone ("÷", "I ♥ NY") are words; punctuation only where a text has nothing else ("!!!").
 import { TAG_CHARACTERS_MAX, WORD_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { foldTyped, writtenOut } from '../../../lib/music/typed-letters.ts';
+import { foldTyped } from '../../../lib/music/searched-names.ts';
+import { writtenOut } from '../../../lib/music/typed-letters.ts';
 import { simplified } from './chinese.ts';
 
 export interface Words {

@@ -3,7 +3,7 @@ import t from 'tap';
 import { bestNameMatch } from '../../../../bin/resolve/albums.ts';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { plainName } from '../../../../lib/music/names.ts';
-import { isTypedName } from '../../../../lib/music/typed-letters.ts';
+import { isTypedName } from '../../../../lib/music/searched-names.ts';
 import { matcher } from '../../../../lib/music/word-matcher.ts';
 import { Releases } from '../../../../peer/features/wishlist/releases.ts';
 import { findableWords, matching } from '../../../../storage/library/matching.ts';

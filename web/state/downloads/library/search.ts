@@ -1,6 +1,6 @@
 // Finds downloads by words. Unlike a computer's search, it needs no index and tolerates no typos.
 import type { SongJson } from '../../../../lib/api/songs.ts';
-import { nameRanker, typedName } from '../../../../lib/music/typed-letters.ts';
+import { nameRanker, typedName } from '../../../../lib/music/searched-names.ts';
 import { matcher } from '../../../../lib/music/word-matcher.ts';
 
 const textOfSong = ({ title, artist, album, albumArtist }: SongJson): string =>

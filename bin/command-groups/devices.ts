@@ -82,7 +82,7 @@ function declareRemoteControl(program: Command): void {
     ['pause', 'Pause playback', 'pause'],
     ['play', 'Resume playback', 'resume'],
     ['next', 'Skip to the next song or chapter', 'next'],
-    ['previous', 'Restart the song or chapter, or go back to the previous one', 'previous'],
+    ['previous', 'Go back by a song or chapter', 'previous'],
   ] as const;
   for (const [name, description, shortcut] of buttons) {
     control

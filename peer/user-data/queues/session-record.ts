@@ -174,7 +174,7 @@ const TIMER = codec.tuple({
   end: codec.unchecked,
   changed: codec.withDefault(codec.count, 0),
   /** Releases up to 0.9 drop this, and stop at the end of the file. */
-  inChapterMs: codec.optional(codec.count),
+  inChapterMs: codec.lenient(codec.count),
 });
 
 type Timer = codec.Decoded<typeof TIMER>;

@@ -1,4 +1,4 @@
-// What devices are called, and which one somebody means by a name or the start of an id, as `devices` lists them.
+// Names devices as `devices` lists them, and finds one by its name or the start of its id.
 import type { DeviceJson } from './api/playback.ts';
 import { codeOf, PeerError } from './errors.ts';
 import { NETWORK_SPEAKER_PREFIX, shortId } from './ids.ts';

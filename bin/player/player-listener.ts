@@ -1,4 +1,4 @@
-// What a player reports while it runs. Only mpv and ffplay report positions, and only mpv can pause.
+// The events of a running player. Only mpv and ffplay report positions, and only mpv can pause.
 import type { Progress } from '../../lib/music/play-time.ts';
 import type { Millis } from '../../lib/time.ts';
 

@@ -14,7 +14,7 @@ export interface PlaylistEntry {
   readonly durationMs?: number;
   /** The song's id, which only our own exports give. */
   readonly songId?: SongId;
-  /** Where the song starts in its file, for a track of an album in one file. */
+  /** The song's offset in its file, for a track of an album in one file. */
   readonly startMs?: number;
   /** The size of the song's file, which only music servers give. */
   readonly sizeBytes?: number;

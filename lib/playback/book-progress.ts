@@ -44,7 +44,7 @@ function partToContinue(marks: readonly Marks[], last: number, areEpisodes: bool
   return next < 0 && areEpisodes ? marks.findIndex((one) => !isFinished(one)) : next;
 }
 
-/** What is left of a podcast is its unfinished episodes, and of a book everything after the place. */
+/** The time left covers a podcast's unfinished episodes, or everything after the place in a book. */
 function timeLeftIn(parts: readonly BookPart[], at: number, areEpisodes: boolean): Millis {
   if (at < 0) return 0;
 

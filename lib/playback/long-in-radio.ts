@@ -8,5 +8,5 @@ interface Timed {
 
 export const isLong = (recording: Timed | undefined): boolean => (recording?.durationMs ?? 0) >= LONG_MS;
 
-/** One DJ set among the songs of a genre doesn't make it a radio of DJ sets. A mix has no seeds. */
+/** A radio doesn't start from long recordings just because its genre has one DJ set. A mix has no seeds. */
 export const startsFromLong = (seeds: readonly Timed[]): boolean => seeds.length > 0 && seeds.every(isLong);

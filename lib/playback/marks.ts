@@ -1,5 +1,5 @@
-// What is stored about one person and one recording, and what it means. Every bookmark and finish has a stamp, and the
-// greatest stamp wins. A stamp is the time at which it was heard, unless the book already had a greater one.
+// A person's marks on one recording: its bookmark and its finish. Each has a stamp, and the greatest wins.
+// A stamp is the time at which it was heard, unless the book already had a greater one.
 import type { Millis, WallClock } from '../time.ts';
 import { isAtEnd, type Recording, START_MS } from './resumable.ts';
 

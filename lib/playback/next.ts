@@ -86,7 +86,7 @@ export function firstIndex<Entry extends Candidate>(
 export interface Upcoming<Entry> {
   /** The entries after the current one. On Repeat one, they wait until the listener presses Next. */
   readonly later: readonly Entry[];
-  /** What Repeat plays: the current entry before `later`, or all up to the current one after it. */
+  /** The entries that Repeat plays: the current one before `later`, or all up to the current one after it. */
   readonly repeated: readonly Entry[];
 }
 

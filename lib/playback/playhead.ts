@@ -14,7 +14,7 @@ export const NOT_HEARD_NOW = { placeAtMs: 0 } as const;
 /** A device moves on by itself at most this long before the end, which leaves room for a crossfade. */
 const ENDING_MS: Millis = 15_000;
 
-/** How long ago an update's position was heard; undefined if that was just now. @param now the shared clock */
+/** The time since an update's position was heard; undefined if that was just now. @param now the shared clock */
 export function latenessOf({ positionMs, placeAtMs }: Partial<Anchor>, now: Millis): Millis | undefined {
   if (positionMs === undefined || placeAtMs === undefined || now - placeAtMs <= LATE_MS) return undefined;
   return placeAtMs === NOT_HEARD_NOW.placeAtMs ? Infinity : now - placeAtMs;

@@ -28,7 +28,7 @@ export interface Place {
 /** A place, or else Mark as finished (true) or Mark as unfinished (false). */
 export type Report = Place & { readonly isFinished?: boolean | undefined };
 
-/** What is known about one person's listening. */
+/** One person's stored marks, and the books that they belong to. */
 export interface StoredProgress {
   marksOf(id: string): Marks;
   /** The known files of the recording's book or podcast in order, or else the recording alone. */
@@ -72,7 +72,7 @@ export class Progress {
     return progressIn(parts, (id) => this.marksOf(id));
   }
 
-  /** Where the person continues this recording, or the book that it is a part of. A finished one starts over.
+  /** The place at which the person continues this recording, or the book that has it. A finished one starts over.
    *  @returns undefined if they haven't begun it */
   continuationOf(recording: Recording): Spot | undefined {
     const parts = this.#sharingPlaceWith(recording);

@@ -23,7 +23,7 @@ export type Destination =
 export interface StepContext<Entry extends Listed> {
   readonly list: EntryList<Entry>;
   readonly positionMs: Millis;
-  /** Those of the current file. They only count in a book. */
+  /** The chapters of the current file. They only count in a book. */
   readonly chapters: readonly Chapter[];
   /** The entries that are next and previous in the queue, if any. */
   readonly nextIndex: number | undefined;

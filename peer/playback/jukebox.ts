@@ -31,7 +31,7 @@ export interface Jukebox {
   readonly queue: HouseQueue | undefined;
 }
 
-/** What to pass to `Remote.change`. */
+/** The arguments for `Remote.change`. */
 export interface JukeboxChange {
   readonly owner: Owner;
   readonly update: ResolvedUpdate;

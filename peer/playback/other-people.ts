@@ -16,7 +16,7 @@ export interface OthersContext {
   /** Time on the shared clock. */
   readonly now: Millis;
   readonly lengthOf: LengthOf;
-  /** What the queue skips. */
+  /** The rules by which the queue skips songs. */
   readonly rules: QueueRules;
   /** Whether the update comes from another person than the queue's owner. */
   readonly isBySomeoneElse?: boolean;

@@ -11,7 +11,7 @@ import type { OwnedQueue, Queue, QueueEntry } from '../user-data/queues/queue.ts
 import type { LengthOf, QueuePosition } from './position.ts';
 import { changesOf, progressOf, recordingOf, type Stores } from '../library/progress.ts';
 
-/** What one request reads the queues with. */
+/** The time, lengths and places with which one request reads the queues. */
 export interface QueueMoment {
   readonly now: Millis;
   readonly lengthOf: LengthOf;

@@ -66,7 +66,7 @@ export interface HouseQueue extends QueueOwner {
   readonly now: Millis;
   /** Index of the song that will play next by itself. */
   readonly next: number | undefined;
-  /** What it skips. */
+  /** The rules by which it skips songs. */
   readonly rules: QueueRules;
   /** The current song; undefined for a station. */
   readonly recording: Recording | undefined;

@@ -79,7 +79,7 @@ function updateOf({ action, positionMs, speed, sleep }: ControlRequest): Resolve
   return { ...(positionMs !== undefined && { positionMs }), ...(speed && { speed }), ...(sleep && { sleep }) };
 }
 
-/** Where a book or long recording was, if its queue is now far from there. */
+/** The earlier place in a book or long recording, if its queue is now far from there. */
 async function longJumpFrom(core: Core, before: HouseQueue) {
   const { profile, device, recording, place, queue } = before;
   const song = queue.songs[place.index];

@@ -1,4 +1,4 @@
-// Whose queue a music app's jukebox changes, and where it starts a half-heard book.
+// A music app's jukebox plays in its user's own queue, and continues their book.
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';

@@ -1,4 +1,4 @@
-// What people do, and what goes wrong. People only press the real buttons, and tell the oracle what they chose.
+// The actions and faults of a story. People only press the real buttons, and tell the oracle what they chose.
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { integerBetween, type Random } from '../../../lib/random.ts';
 import { recordingOf, saveProgress } from '../../../peer/library/progress.ts';

@@ -20,7 +20,7 @@ export interface BrowserOptions extends Pick<ConnectionOptions, 'computers' | 'o
 }
 
 interface Page {
-  /** What the web app's modules export. */
+  /** The exports of the web app's modules. */
   readonly web: any;
   readonly window: EventTarget;
   readonly timers: Timers;

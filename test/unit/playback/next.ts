@@ -1,4 +1,4 @@
-// What comes next in a queue, with hidden songs and Repeat.
+// The next entry of a queue, with hidden songs and Repeat.
 import t, { type Test } from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';

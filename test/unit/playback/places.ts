@@ -1,4 +1,4 @@
-// Which places the updates of a queue save, and where they start.
+// The places that the updates of a queue save, and the positions at which they start.
 import t, { type Test } from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';

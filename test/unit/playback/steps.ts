@@ -1,4 +1,4 @@
-// What Next, Previous and the steps do, and where the sleep timer ends a chapter.
+// Next, Previous, the steps, and the sleep timer for the end of a chapter.
 import t from 'tap';
 import { chapterStop, timerPosition } from '../../../lib/playback/chapter-timer.ts';
 import type { Recording } from '../../../lib/playback/resumable.ts';

@@ -1,4 +1,4 @@
-// Which track of an album in one file a playlist's entry means.
+// Matching a playlist's entry to a track of an album in one file.
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { fileEntryOf, songIn } from '../../../peer/user-data/playlists/files/cue-entries.ts';

@@ -20,7 +20,7 @@ export const isBook = (songs: readonly SongJson[]): boolean => songs.length > 0 
 export const onlyBooks = (albums: readonly AlbumJson[]): AlbumJson[] =>
   albums.filter(({ genres }) => genres.some(isAudiobookGenre));
 
-/** How long it takes to hear this much of a book. Every time left is shown at the listener's speed. */
+/** The time that it takes to hear this much of a book. Every time left is shown at the listener's speed. */
 export const listeningMs = (ms: number): number => ms / bookSpeed.value;
 
 /** Pages follow whole seconds. Rounding up keeps the start of a chapter inside that chapter. */

@@ -8,7 +8,7 @@ const UNHEARD_MS_MAX = 15_000;
 /** After a longer silence, a book that goes on by itself would be a surprise. */
 const ANSWER_MS_MAX = 3_000;
 
-/** How far a computer's steady clock is ahead of the page's, which grows if the page misses a sleep. NaN if unknown. */
+/** The lead of a computer's steady clock over the page's, which grows if the page misses a sleep. NaN if unknown. */
 const computersLeadMs = (): Promise<number> =>
   api('GET /api/time', { signal: AbortSignal.timeout(ANSWER_MS_MAX) }).then(
     ({ steadyMs }) => steadyMs - performance.now(),

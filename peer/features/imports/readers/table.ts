@@ -140,7 +140,7 @@ async function* rowsOf<Field extends string>(
   if (isShort && !endsWithLine && !found.mayBeTyped) throw new Error('its last row is cut off');
 }
 
-/** What a whole column shows about its dates. */
+/** The signs in a whole column that say how to read its dates. */
 interface DateColumn {
   readonly orders: ReadonlySet<DateOrder>;
   readonly hasOtherNumbers: boolean;

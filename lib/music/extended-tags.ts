@@ -24,12 +24,27 @@ export interface Movement {
   readonly count: number;
 }
 
+export interface Series {
+  readonly name: string;
+  /** The book's number in the series, such as "2" or "2.5"; empty when unknown. */
+  readonly part: string;
+}
+
+/** Facts about books and podcasts, which music doesn't have. */
+interface SpokenTags {
+  /** Set if the file's folder stands for one book or show, unlike a music folder or one called Audiobooks. */
+  readonly hasOwnFolder?: true;
+  /** The number of chapters that didn't fit into `chapters`. */
+  readonly chaptersLeftOut?: number;
+  readonly series?: Series;
+}
+
 /** The position in this list is what a register stores. */
 const EXPLICIT_STATUSES = ['', 'explicit', 'clean'] as const;
 export type ExplicitStatus = (typeof EXPLICIT_STATUSES)[number];
 
 /** Texts and lists are empty, and numbers 0, where the tags say nothing. */
-export interface ExtendedTags {
+export interface ExtendedTags extends SpokenTags {
   /** The sort name of each of `artists`, in the same order. Empty unless the tags have one for every artist. */
   readonly artistSorts: readonly string[];
   /** The same for `albumArtists`. */
@@ -81,6 +96,12 @@ export const NO_EXTENDED_TAGS: ExtendedTags = {
   chapters: [],
 };
 
+/** Gives no element for music, whose registers so stay as they are. */
+function encodeSpokenTags({ hasOwnFolder, chaptersLeftOut = 0, series }: SpokenTags): unknown[] {
+  if (!hasOwnFolder && chaptersLeftOut === 0 && !series) return [];
+  return [[hasOwnFolder ? 1 : 0, chaptersLeftOut, ...(series ? [series.name, series.part] : [])]];
+}
+
 /** A register that is too long loses groups from the end, so the longest and least useful ones come last. */
 export function encodeExtendedTags(tags: ExtendedTags): unknown[][] {
   return [
@@ -92,7 +113,7 @@ export function encodeExtendedTags(tags: ExtendedTags): unknown[][] {
       tags.originalReleaseDate,
       ...(tags.trackVersion === '' ? [] : [tags.trackVersion]),
     ],
-    [tags.releaseTypes, tags.recordLabels],
+    [tags.releaseTypes, tags.recordLabels, ...encodeSpokenTags(tags)],
     [tags.bpm, EXPLICIT_STATUSES.indexOf(tags.explicit), tags.isrcs, tags.moods, tags.groupings],
     [tags.works, tags.movements.map(({ name, number, count }) => [name, number, count])],
     tags.contributors.map(({ role, name, subRole }) => (subRole === undefined ? [role, name] : [role, name, subRole])),
@@ -123,12 +144,21 @@ function decodeContributor(value: unknown): Contributor {
   return { role: text(role), name: text(name), ...(subRole !== undefined && { subRole: text(subRole) }) };
 }
 
+function decodeSpokenTags(value: unknown): SpokenTags {
+  const [hasOwnFolder, chaptersLeftOut, series, part] = list(value);
+  return {
+    ...(hasOwnFolder === 1 && { hasOwnFolder: true }),
+    ...(count(chaptersLeftOut) > 0 && { chaptersLeftOut: count(chaptersLeftOut) }),
+    ...(text(series) !== '' && { series: { name: text(series), part: text(part) } }),
+  };
+}
+
 /** @throws PeerError BAD_OPERATION */
 export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
   if (groups.length === 0) return NO_EXTENDED_TAGS;
   const [artistSorts, albumArtistSorts] = list(groups[0]);
   const [discTitle, albumVersion, releaseDate, originalReleaseDate, trackVersion] = list(groups[1]);
-  const [releaseTypes, recordLabels] = list(groups[2]);
+  const [releaseTypes, recordLabels, spoken] = list(groups[2]);
   const [bpm, explicit, isrcs, moods, groupings] = list(groups[3]);
   const [works, movements] = list(groups[4]);
   return {
@@ -151,5 +181,6 @@ export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
     contributors: list(groups[5]).slice(0, CONTRIBUTORS_MAX).map(decodeContributor),
     comment: text(list(groups[6])[0]),
     chapters: list(groups[7]).slice(0, CHAPTERS_MAX).map(decodeChapter),
+    ...(spoken !== undefined && decodeSpokenTags(spoken)),
   };
 }

@@ -18,7 +18,8 @@
 // 11       [id 16 of an artist that the file was previously credited to, …]
 // 12       [[sort name of each artist], [sort name of each album artist]]
 // 13       [disc title, album version, release date, original release date, track version if there is one]
-// 14       [[release types], [record labels]]
+// 14       [[release types], [record labels], for a book or podcast [1 if it has its own folder, number of chapters
+//          left out, series, number in the series]]
 // 15       [beats per minute, 1 if explicit or 2 if clean, [ISRCs], [moods], [groupings]]
 // 16       [[works], [[movement name, number, count], …]]
 // 17       contributors, each [role, name] or [role, name, instrument]

@@ -1,5 +1,6 @@
 // The parts of a description that many songs share. Optional fields are left out when the tags have nothing, which
 // keeps the values of a large library small.
+import type { Contributor, Series } from '../../../lib/music/extended-tags.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { creditedArtists, isVarious, latinSpelling, VARIOUS_ARTISTS } from '../names.ts';
 import type { ManualGrouping } from '../manual-grouping.ts';
@@ -37,6 +38,8 @@ export interface AlbumTags extends ManualGrouping {
   readonly moods?: readonly string[] | undefined;
   readonly explicit?: string | undefined;
   readonly conductors?: readonly string[] | undefined;
+  readonly narrators?: readonly string[] | undefined;
+  readonly series?: Series | undefined;
 }
 
 export interface Format {
@@ -87,6 +90,9 @@ export function albumCreditOf({ tags: { albumArtist }, details }: FileDescriptio
   return credit(text, names, sorts, details.musicBrainz.albumArtists);
 }
 
+const namesWithRole = (contributors: readonly Contributor[], wanted: string): string[] | undefined =>
+  ifAny(contributors.filter(({ role }) => role === wanted).map(({ name }) => name));
+
 export const albumTagsOf = ({ tags, details, recording, edition }: FileDescription & ManualGrouping): AlbumTags => ({
   name: tags.album,
   artist: tags.albumArtist,
@@ -103,7 +109,9 @@ export const albumTagsOf = ({ tags, details, recording, edition }: FileDescripti
   recordLabels: ifAny(details.recordLabels),
   moods: ifAny(details.moods),
   explicit: ifAny(details.explicit),
-  conductors: ifAny(details.contributors.filter(({ role }) => role === 'conductor').map(({ name }) => name)),
+  conductors: namesWithRole(details.contributors, 'conductor'),
+  narrators: namesWithRole(details.contributors, 'narrator'),
+  series: details.series,
   recording,
   edition,
 });

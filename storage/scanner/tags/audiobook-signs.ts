@@ -3,9 +3,15 @@
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { plainName } from '../../../lib/music/names.ts';
-import { type AddedGenre, COMMON_AUDIOBOOK_GENRES, isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import {
+  type AddedGenre,
+  COMMON_AUDIOBOOK_GENRES,
+  isAudiobookGenre,
+  isPodcastGenre,
+} from '../../../lib/playback/resumable.ts';
 import { hasBackupName } from '../../disks/backup-root.ts';
 import { cleanText } from './clean-text.ts';
+import { type NativeTags, tagNames } from './native-tags.ts';
 import { keyBeforeBrackets } from './path-words.ts';
 
 export interface AudiobookSigns {
@@ -18,9 +24,17 @@ export interface AudiobookSigns {
   readonly releaseTypes: readonly string[];
   /** The MP4 media kind, `stik`. */
   readonly mediaKind: number;
+  readonly native: NativeTags;
+  /** The genres in the file's tags. */
+  readonly genres: readonly string[];
 }
 
 const AUDIOBOOK_MEDIA_KIND = 2;
+const PODCAST_MEDIA_KIND = 21;
+/** Apple's flag in ID3v2 and MP4, and the one that Audiobookshelf writes. */
+const PODCAST_FLAG = tagNames('PCST PCS PODCAST');
+/** Libation writes this. A plain ASIN is no sign, because music albums have one too. */
+const AUDIBLE_ID = tagNames('AUDIBLE_ASIN');
 const RELEASE_TYPES: ReadonlySet<string> = new Set(['audiobook', 'audio drama'].map(keyOf));
 const COMMON_GENRES: ReadonlySet<string> = new Set(COMMON_AUDIOBOOK_GENRES.map(plainName));
 
@@ -35,7 +49,7 @@ const AUDIOBOOK_FOLDERS = [
 
 const GENRES_BY_FOLDER: ReadonlyMap<string, AddedGenre> = new Map([
   ...AUDIOBOOK_FOLDERS.map((name) => [keyOf(name), 'Audiobook'] as const),
-  ...['Podcast', 'Podcasts', 'Подкасты'].map((name) => [keyOf(name), 'Podcast'] as const),
+  ...['Podcast', 'Podcasts', 'Подкасты', 'gPodder'].map((name) => [keyOf(name), 'Podcast'] as const),
 ]);
 
 /** Also recognises "My Audiobooks" and "Audiobooks (2)". */
@@ -57,24 +71,34 @@ function genreOfFolders({ name, rootName = '', taggedNames }: AudiobookSigns): A
   return undefined;
 }
 
-/** The genre that a file's path, release type or media kind calls for, if any. */
+const isCommonGenre = (genre: string): boolean => COMMON_GENRES.has(plainName(genre));
+/** Publishers of podcasts use Spoken Word too. */
+const isGenreOfBooksOnly = (genre: string): boolean =>
+  isCommonGenre(genre) && !isPodcastGenre(genre) && keyOf(genre) !== keyOf('Spoken Word');
+
+/** The genre that a file's path, flags, release type or media kind calls for, if any. */
 export function genreOfSigns(signs: AudiobookSigns): AddedGenre | undefined {
-  const { name, releaseTypes, mediaKind } = signs;
+  const { name, releaseTypes, mediaKind, native, genres } = signs;
+  if (mediaKind === PODCAST_MEDIA_KIND || /^(?:1|true|yes)$/i.test(native.first(PODCAST_FLAG))) return 'Podcast';
+
   const isAudiobook =
     /\.m4b$/i.test(name) ||
     mediaKind === AUDIOBOOK_MEDIA_KIND ||
-    releaseTypes.some((type) => RELEASE_TYPES.has(keyOf(type)));
+    native.first(AUDIBLE_ID) !== '' ||
+    releaseTypes.some((type) => RELEASE_TYPES.has(keyOf(type))) ||
+    genres.some(isGenreOfBooksOnly);
   return isAudiobook ? 'Audiobook' : genreOfFolders(signs);
 }
 
-/** Adds Audiobook or Podcast to the genres of a book, unless every release recognises one of them already.
+/** Adds Audiobook or Podcast to the genres of a book or episode, unless every release recognises it already.
  *  @param sign a genre that marks the file as a book or podcast, whatever the genres in its tags are */
 export function withAudiobookGenre(genres: readonly string[], sign: string | undefined): readonly string[] {
   const reason = sign ?? genres.find(isAudiobookGenre);
-  if (reason === undefined || genres.some((genre) => COMMON_GENRES.has(plainName(genre)))) return genres;
+  if (reason === undefined) return genres;
 
-  const added: AddedGenre = /podcast/i.test(reason) ? 'Podcast' : 'Audiobook';
-  return [...genres.slice(0, TAG_VALUES_MAX - 1), added];
+  const added: AddedGenre = isPodcastGenre(reason) ? 'Podcast' : 'Audiobook';
+  const isMarked = genres.some(isCommonGenre) && (added === 'Audiobook' || genres.some(isPodcastGenre));
+  return isMarked ? genres : [...genres.slice(0, TAG_VALUES_MAX - 1), added];
 }
 
 type Names = Readonly<Record<'album' | 'albumArtist' | 'artist' | 'title', string>>;

@@ -13,6 +13,8 @@ const DESCRIBED = /^TXXX?$/;
 const COMMENT = /^COMM?$/;
 /** Lists of a role, a name, a role, a name and so on. */
 const PEOPLE = /^(?:TIPL|TMCL|IPLS?)$/;
+/** Apple's podcast flag is set by being there: iTunes fills it with zero bytes. Some taggers write a digit instead. */
+const PODCAST_FLAG = /^PCST?$/;
 const LANGUAGE_BYTES = 3;
 /** Far more than is kept of any frame. */
 const FRAME_BYTES_MAX = 16 * 1024;
@@ -36,6 +38,8 @@ function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: U
 
 /** @param decode reads what claims to be Latin-1 */
 export function textsOfFrame({ id, content }: Frame, decode: (bytes: Uint8Array) => string): TagText[] {
+  if (PODCAST_FLAG.test(id)) return [{ id, value: content().includes('0') ? '0' : '1' }];
+
   const isComment = COMMENT.test(id);
   if (!isComment && !PLAIN.test(id) && !PEOPLE.test(id)) return [];
 

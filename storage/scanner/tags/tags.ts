@@ -153,8 +153,10 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     taggedNames: [said.artist, said.albumArtist, said.album],
     releaseTypes: releaseTypesOf(texts.native),
     mediaKind: Number(common.stik),
+    native: texts.native,
+    genres: genresOf(common.genre ?? []),
   };
-  const genre = withAudiobookGenre(genresOf(common.genre ?? []), genreOfSigns(signs));
+  const genre = withAudiobookGenre(signs.genres, genreOfSigns(signs));
   if (genre.some(isAudiobookGenre)) Object.assign(shown, namesOfBook(signs, shown, said));
 
   return {

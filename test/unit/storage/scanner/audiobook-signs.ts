@@ -6,9 +6,10 @@ import { isAudiobookGenre } from '../../../../lib/playback/resumable.ts';
 import { mostComplete } from '../../../../storage/library/completeness.ts';
 import { fingerprintsOf, hasLapsed } from '../../../../storage/library/replaced-tags.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
-import { flac } from '../../../fixtures/audio.ts';
+import { flac, mp3 } from '../../../fixtures/audio.ts';
 import { file } from '../../../fixtures/parts/library.ts';
-import { type Fields, flacFile, id3File, scannerIn } from '../../../fixtures/music/tagged-files.ts';
+import { frame, tag } from '../../../fixtures/music/id3v2-frames.ts';
+import { type Fields, flacFile, id3File, mp4File, scannerIn } from '../../../fixtures/music/tagged-files.ts';
 
 const folder = t.testdir({});
 const scan = scannerIn(folder);
@@ -34,6 +35,48 @@ t.test('the release types audiobook and audio drama make a book', async (t) => {
   for (const RELEASETYPE of ['other/audiobook', 'Audio drama'])
     t.strictSame(await genresOf('a.flac', { RELEASETYPE, GENRE: 'Fantasy' }), ['Fantasy', 'Audiobook']);
   t.strictSame(await genresOf('a.flac', { RELEASETYPE: 'album; live' }), []);
+});
+
+t.test("Audible's id makes a book, and a podcast's flag an episode, in every kind of tag", async (t) => {
+  const cases = [
+    ['AUDIBLE_ASIN', 'B0TIDE0001', ['Audiobook']],
+    ['podcast', '1', ['Podcast']],
+    ['podcast', '0', []],
+    ['ASIN', 'B0TIDE0001', []],
+  ] as const;
+  for (const [name, value, genres] of cases) {
+    const files = {
+      'a.flac': flacFile({ [name]: value }),
+      'a.m4a': mp4File({ [`----:${name}`]: value }),
+      '3.mp3': await id3File(3, { [`TXXX:${name}`]: value }),
+      '4.mp3': await id3File(4, { [`TXXX:${name}`]: value }),
+    };
+    for (const [path, bytes] of Object.entries(files))
+      t.strictSame((await scan(path, bytes)).tags.genre, genres, `${name}=${value} in ${path}`);
+  }
+});
+
+t.test("Apple's marks make an episode", async (t) => {
+  const audio = await mp3({ seconds: 0.2 });
+  for (const version of [3, 4] as const) {
+    const genresWith = async (flag: string) =>
+      (await scan('a.mp3', Buffer.concat([tag(version, [frame(version, 'PCST', Buffer.from(flag))]), audio]))).tags
+        .genre;
+    for (const flag of ['\0\0\0\0', '\0\0\0\x01', '\x001']) t.strictSame(await genresWith(flag), ['Podcast']);
+    t.strictSame(await genresWith('\x000'), []);
+  }
+
+  t.strictSame((await scan('a.m4a', mp4File({}, { pcst: 1 }))).tags.genre, ['Podcast']);
+  t.strictSame((await scan('a.m4a', mp4File({}, { stik: 21 }))).tags.genre, ['Podcast']);
+  t.strictSame((await scan('a.m4a', mp4File({}, { pcst: 0, stik: 1 }))).tags.genre, []);
+});
+
+t.test("a podcast's flag outweighs the signs of a book, and its folder outweighs only Spoken Word", async (t) => {
+  t.strictSame(await genresOf('a.flac', { PODCAST: '1', GENRE: 'Spoken Word' }), ['Spoken Word', 'Podcast']);
+  t.strictSame(await genresOf('Audiobooks/a.flac', { PODCAST: '1', GENRE: 'Podcast' }), ['Podcast']);
+  t.strictSame((await scan('a.m4b', mp4File({}, { pcst: 1 }))).tags.genre, ['Podcast']);
+  t.strictSame(await genresOf('gPodder/Downloads/Show/a.flac', { GENRE: 'Spoken Word' }), ['Spoken Word', 'Podcast']);
+  t.strictSame(await genresOf('Podcasts/Tide/a.flac', { GENRE: 'Audiobook' }), ['Audiobook']);
 });
 
 t.test('a folder makes a book, unless its name may be that of an artist or album', async (t) => {

@@ -7,6 +7,7 @@ import { splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
+import { withBookDetails } from './spoken/book-details.ts';
 
 export type Correction = ManualGrouping &
   Partial<
@@ -80,7 +81,7 @@ export function corrected(
     edition,
     tags,
     details: {
-      ...details,
+      ...(genre === undefined ? details : withBookDetails({ ...before, genre: tags.genre }, details)),
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
       ...(added !== undefined && { addedMs: Math.min(added, details.addedMs) }),
       ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...details.formerAlbums] }),

@@ -5,11 +5,13 @@ import { contentId } from '../../lib/ids.ts';
 import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { fileIdOf } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { withBookDetails } from '../library/spoken/book-details.ts';
 import { chaptersOf } from './chapters/chapters.ts';
 import type { SongCovers } from './covers/folder-covers.ts';
 import { dolbyChannels } from './formats/layout-mp4.ts';
 import type { FileHashes } from './hash-file.ts';
 import { codecAndSuffixOf, type ParsedAudio } from './parsed-audio.ts';
+import { bookTagsOf } from './tags/book-tags.ts';
 import { detailsOf } from './tags/details.ts';
 import { nameNumbersOf } from './tags/name-numbers.ts';
 import { DISC, PART } from './tags/path-words.ts';
@@ -70,7 +72,7 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
     hasLyrics: lyricsInTags(parsed, id3v2) !== undefined,
   });
 
-  return {
+  const description: FileDescription = {
     song,
     file: fileIdOf({ prefixHash, payload, suffixHash }),
     payload,
@@ -98,4 +100,5 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
       ...(nameNumbers.length > 0 && { nameNumbers }),
     },
   };
+  return { ...description, details: withBookDetails(tags, description.details, () => bookTagsOf(texts.native)) };
 }

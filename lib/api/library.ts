@@ -42,6 +42,11 @@ export const AlbumSchema = object(
     moods: array(text),
     explicitStatus: choice(['explicit', 'clean']),
     discTitles: array(object({ disc: count, title: text })),
+    narrators: array(text, { description: 'The people who read a book' }),
+    series: object({
+      name: text,
+      part: { ...text, description: 'The number of the book in its series, such as "2.5"; empty if unknown' },
+    }),
     leftMs: {
       ...count,
       description: 'With `progressOf`: the time left in a book that the profile has begun; 0 if it is finished',
@@ -147,7 +152,7 @@ export const libraryRoutes = {
     query: input(
       {},
       {
-        q: { ...q, description: 'Words to search for in the album or artist name' },
+        q: { ...q, description: 'Words to search for in the name, artist, disc titles, series or narrators' },
         respell,
         order: { ...choice(['artist', 'name', 'newest', 'year', 'played', 'random']), description: 'Default: artist' },
         seed: {

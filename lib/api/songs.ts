@@ -29,7 +29,7 @@ const extendedTags = {
   movements: array(object({ name: text }, { number: count, count })),
   contributors: {
     ...array(object({ role: text, name: text }, { subRole: text })),
-    description: "Conductors, lyricists, performers, producers and so on. A performer's subRole is the instrument.",
+    description: "Conductors, lyricists, performers, narrators and so on. A performer's subRole is the instrument.",
   },
 };
 

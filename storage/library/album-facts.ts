@@ -16,6 +16,7 @@ import { type ReleaseDates, releaseDayIn } from '../../lib/music/release-day.ts'
 import { OTHER_SONGS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
+import { albumKeywordsOf } from './table/shared-tags.ts';
 
 /** Fills an album's row. */
 export function describeAlbum(album: Album): void {
@@ -52,6 +53,7 @@ export function describeAlbum(album: Album): void {
     name: isOthers ? OTHER_SONGS : mostUsed(names),
     sortName: mostUsed(sorts),
     artist,
+    keywords: [...new Set([...new Set(encodings.map(({ albumTags }) => albumTags))].flatMap(albumKeywordsOf))],
     formerIds: formerAlbumIdsOf(album.id, encodings),
   });
 }

@@ -2,4 +2,5 @@
 import './app-parts/audiobooks.ts';
 import './app-parts/book-pages.ts';
 import './app-parts/book-player.ts';
+import './app-parts/book-series.ts';
 import './app-parts/chapters-and-works.ts';

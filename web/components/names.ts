@@ -20,6 +20,10 @@ export const displayName = (name: string): string =>
 /** The class that keeps a long name from filling the screen as a page's heading. */
 export const headingClass = (name: string): string => (name.length > 28 ? 'long-name' : '');
 
+/** Names a book's narrators, which tells two readings apart. */
+export const readBy = ({ narrators }: AlbumJson): string | undefined =>
+  narrators && `${common.readBy} ${narrators.join(', ')}`;
+
 /** What tells an album from its other versions, followed by more details. */
 export const withVersion = ({ version, explicitStatus }: AlbumJson, details = ''): string =>
   [version, explicitStatus && common.advisory[explicitStatus], details].filter(Boolean).join(' · ');

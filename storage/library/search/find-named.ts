@@ -2,6 +2,7 @@
 import { hasSpacing } from '../../../lib/music/spacings.ts';
 import type { Library } from '../library.ts';
 import { type Findable, matching } from '../matching.ts';
+import { albumKeywordsOf } from '../table/shared-tags.ts';
 import { respeller } from './respell.ts';
 
 /** Finds exact matches, then those that differ by a space. Typos only count if nothing else matches. */
@@ -29,6 +30,10 @@ function spellingsOf(query: string, library: Library): ReadonlySet<string> {
   if (songs.length === 0) return new Set();
 
   const respell = respeller(query);
-  const names = new Set(songs.map(({ tags }) => `${tags.artist} ${tags.album} ${tags.albumArtist}`));
+  const names = new Set(
+    songs.map(({ tags, albumTags }) =>
+      [tags.artist, tags.album, tags.albumArtist, ...albumKeywordsOf(albumTags)].join(' '),
+    ),
+  );
   return new Set([...names].flatMap((name) => respell(name) ?? []));
 }

@@ -1,5 +1,6 @@
 // The parts of a description that many songs share. Optional fields are left out when the tags have nothing, which
 // keeps the values of a large library small.
+import { ownDiscTitle } from '../../../lib/music/disc-title.ts';
 import type { Contributor, Series } from '../../../lib/music/extended-tags.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { creditedArtists, isVarious, latinSpelling, VARIOUS_ARTISTS } from '../names.ts';
@@ -116,6 +117,12 @@ export const albumTagsOf = ({ tags, details, recording, edition }: FileDescripti
   edition,
 });
 
+/** Texts that find an album, besides its name and artist. */
+export const albumKeywordsOf = ({ discTitle, series, narrators = [] }: AlbumTags): string[] =>
+  [ownDiscTitle(discTitle), series?.name ?? '', ...narrators].filter((text) => text !== '');
+
+const SEARCHED_ROLES: ReadonlySet<string> = new Set(['conductor', 'narrator', 'performer']);
+
 /** Texts that also find a song, after the songs that have the words in their title, artist or album.
  *  @param others further descriptions of the same audio */
 export function keywordsOf({ tags, details }: FileDescription, others: readonly FileDescription[]): string {
@@ -127,8 +134,8 @@ export function keywordsOf({ tags, details }: FileDescription, others: readonly 
     texts.push(latinSpelling(tags[field], details.sort[field]));
   texts.push(latinSpelling(tags.artist, details.artistSorts.join(' ')), details.albumVersion);
 
-  texts.push(...details.composers, ...details.works);
-  for (const { role, name } of details.contributors) if (role === 'conductor' || role === 'performer') texts.push(name);
+  texts.push(...details.composers, ...details.works, ownDiscTitle(details.discTitle), details.series?.name ?? '');
+  for (const { role, name } of details.contributors) if (SEARCHED_ROLES.has(role)) texts.push(name);
   texts.push(...tags.genre, tags.year > 0 ? String(tags.year) : '');
 
   return [...new Set(texts)].filter((text) => text !== '' && !shown.includes(text)).join('\n');

@@ -11,6 +11,8 @@ interface TileProps {
   readonly href: string;
   readonly name: string;
   readonly detail?: string | undefined;
+  /** A further line below the detail. */
+  readonly note?: string | undefined;
   readonly cover: string | null;
   readonly symbol?: string | undefined;
   /** People have the shape of a door. */
@@ -19,7 +21,7 @@ interface TileProps {
   readonly children?: ComponentChildren;
 }
 
-export const Tile = ({ href, name, detail, cover, symbol, isPerson = false, children }: TileProps) => (
+export const Tile = ({ href, name, detail, note, cover, symbol, isPerson = false, children }: TileProps) => (
   <div class={`tile ${isPerson ? 'tile-person' : ''} ${dimmedClass(href)}`}>
     <a href={href}>
       <Cover id={cover} name={name} symbol={symbol} />
@@ -29,6 +31,7 @@ export const Tile = ({ href, name, detail, cover, symbol, isPerson = false, chil
           <PageMark href={href} />
           {isPageOutOfReach(href) ? common.notDownloaded : detail}
         </p>
+        {note && <p class="soft small cut tile-note">{note}</p>}
       </div>
     </a>
     {children}

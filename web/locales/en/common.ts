@@ -50,6 +50,7 @@ export const common = {
   live: 'Live',
   internetRadio: 'Internet radio',
   unknownArtist: 'Unknown artist',
+  readBy: 'Read by',
   unknownTitle: 'Untitled',
   tryAgain: 'Try again',
   wentWrong: 'Something went wrong. Try reloading the page.',

@@ -147,6 +147,7 @@ export const songDetails = {
     engineer: 'Engineer',
     mixer: 'Mixing',
     djmixer: 'DJ mix',
+    narrator: 'Narrator',
   },
   about: 'About',
   album: 'Album',

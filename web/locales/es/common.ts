@@ -48,6 +48,7 @@ export const common: Texts['common'] = {
   live: 'En directo',
   internetRadio: 'Radio por internet',
   unknownArtist: 'Artista desconocido',
+  readBy: 'Narrado por',
   unknownTitle: 'Sin título',
   tryAgain: 'Reintentar',
   wentWrong: 'Algo ha salido mal. Prueba a recargar la página.',

@@ -141,6 +141,7 @@ export const songDetails: Texts['songDetails'] = {
     engineer: 'Ingeniería de sonido',
     mixer: 'Mezcla',
     djmixer: 'Mezcla de DJ',
+    narrator: 'Narración',
   },
   about: 'Información',
   album: 'Álbum',

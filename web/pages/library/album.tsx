@@ -1,7 +1,8 @@
 // The album page.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+import { ownDiscTitle } from '../../../lib/music/disc-title.ts';
 import { worksOf } from '../../../lib/music/works.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
@@ -17,6 +18,7 @@ import { albumPage as words, books, lookup } from '../../locales/later-texts.ts'
 import { common, songMenu } from '../../locales/texts.ts';
 import { AlbumBy, AlbumFacts, extentOf } from './album-facts.tsx';
 import { Book } from './book.tsx';
+import { SeriesShelf, useSeries } from './book-series.tsx';
 import { finishedItems } from './finished-item.ts';
 import { isBook, progressOf } from '../../state/library/book-progress.ts';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
@@ -83,9 +85,13 @@ function TimeLeft({ song }: { readonly song: TrackJson }) {
 function Songs({ album, tracks }: AlbumPageJson) {
   const hasDiscs = tracks.some((track) => discOf(track) !== discOf(tracks[0]));
   const works = worksOf(tracks);
+  const titleOf = (disc: number): string => ownDiscTitle(album.discTitles?.find((one) => one.disc === disc)?.title);
   const heading = (track: TrackJson, index: number): string | undefined => {
     const startsDisc = hasDiscs && (index === 0 || discOf(tracks[index - 1]) !== discOf(track));
-    if (startsDisc) return [words.disc(discOf(track)), works[index]].filter(Boolean).join(' · ');
+    if (startsDisc)
+      return [...new Set([words.disc(discOf(track)), titleOf(discOf(track)), works[index]])]
+        .filter(Boolean)
+        .join(' · ');
     return works[index] === (works[index - 1] ?? '') ? undefined : works[index] || words.otherPieces;
   };
   return (
@@ -104,13 +110,14 @@ function Songs({ album, tracks }: AlbumPageJson) {
 /** Other albums to show: two rows on most screens. */
 const OTHERS = 12;
 
-function OtherAlbums({ album, otherVersions = [] }: AlbumPageJson) {
+/** @param shown the albums that the page shows already */
+function OtherAlbums({ album, shown }: { readonly album: AlbumJson; readonly shown: readonly AlbumJson[] }) {
   const [artist] = album.artists;
   const others =
     useQuery(
       'GET /api/albums',
       artist === undefined ? null : { query: { artist: artist.id, order: 'year', limit: OTHERS + 1 } },
-    ).value.value?.albums.filter(({ id }) => ![album, ...otherVersions].some((one) => one.id === id)) ?? [];
+    ).value.value?.albums.filter(({ id }) => ![album, ...shown].some((one) => one.id === id)) ?? [];
   if (artist === undefined || others.length === 0) return null;
   return (
     <section>
@@ -173,6 +180,7 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
 export function Album() {
   const { id = '' } = useRoute().params;
   const { page, error } = useAlbum(id);
+  const series = useSeries(page?.album);
   usePageTint(page?.album.cover);
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
@@ -203,6 +211,7 @@ export function Album() {
           )}
         </div>
       </section>
+      <SeriesShelf books={series} />
       {page.otherVersions && (
         <section>
           <div class="heading">
@@ -215,7 +224,7 @@ export function Album() {
           </Tiles>
         </section>
       )}
-      <OtherAlbums {...page} />
+      <OtherAlbums album={album} shown={[...series, ...(page.otherVersions ?? [])]} />
     </>
   );
 }

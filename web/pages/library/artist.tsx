@@ -31,6 +31,7 @@ import { AlbumLink } from '../../widgets/song-list/links.tsx';
 import { profile } from '../../api/session.ts';
 import { ArtistPicture, coverOf } from '../../widgets/library/artist-tile.tsx';
 import { isSingleOrEp } from './releases.ts';
+import { groupedBySeries } from './series-order.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { headingClass } from '../../components/names.ts';
 
@@ -68,18 +69,22 @@ interface ByYearProps {
   readonly artist: ArtistJson;
   readonly albums: readonly AlbumJson[];
   readonly title: string;
+  /** Whether the albums are the books of one series, which have their numbers above them instead of years. */
+  readonly isSeries?: boolean;
 }
 
-function ByYear({ artist, albums, title }: ByYearProps) {
+function ByYear({ artist, albums, title, isSeries = false }: ByYearProps) {
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list, true);
   return (
     <section>
-      <h2>{title}</h2>
+      <h2 dir="auto">{title}</h2>
       <ol class="years" ref={list}>
         {albums.map((album) => (
           <li key={album.id}>
-            <b class="number">{album.year || words.noYear}</b>
+            <b class="number">
+              {isSeries && album.series?.part ? books.number(album.series.part) : album.year || words.noYear}
+            </b>
             <AlbumTile album={album} detail={detailOf(album, artist)} />
           </li>
         ))}
@@ -179,7 +184,9 @@ export function Artist() {
   // Music is listed newest first, and books in the order in which they are read.
   const listed = isAuthor ? albums : albums.toReversed().sort((a, b) => b.year - a.year);
   const singles = listed.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
-  const longer = listed.filter((album) => !singles.includes(album));
+  const longer = listed.filter((album) => !singles.includes(album) && !album.series);
+  const series = groupedBySeries(albums.filter((album) => album.series));
+  const booksTitle = series.length > 0 ? books.otherBooks : common.booksPage;
 
   return (
     <>
@@ -209,8 +216,11 @@ export function Artist() {
           <SongList songs={top} queue={queue} source={source} detail={(song) => <AlbumLink song={song} />} />
         </section>
       )}
+      {series.map((group) => (
+        <ByYear key={group[0]?.id} artist={artist} albums={group} title={group[0]?.series?.name ?? ''} isSeries />
+      ))}
       {longer.length > 0 && (
-        <ByYear artist={artist} albums={longer} title={isAuthor ? common.booksPage : common.albumsPage} />
+        <ByYear artist={artist} albums={longer} title={isAuthor ? booksTitle : common.albumsPage} />
       )}
       {singles.length > 0 && <ByYear artist={artist} albums={singles} title={words.singles} />}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}

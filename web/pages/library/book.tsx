@@ -10,6 +10,7 @@ import { listeningMs, progressOf } from '../../state/library/book-progress.ts';
 import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { AlbumBy } from './album-facts.tsx';
+import { BookCredits } from './book-series.tsx';
 import { ChapterList } from './chapter-list.tsx';
 import { chaptersOf } from './chapters.ts';
 import './book.css';
@@ -29,6 +30,7 @@ export function Book({ album, tracks, children }: AlbumPageJson & { readonly chi
   return (
     <>
       <AlbumBy album={album} count={count || undefined} />
+      <BookCredits album={album} />
       {isBegun && (
         <p class="book-progress line">
           {leftMs === 0 ? <Icon name="check" /> : <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}

@@ -29,6 +29,8 @@ interface ListPageProps<T> extends Chosen<T> {
   readonly filter: string;
   readonly arePeople?: boolean;
   readonly tile: (item: T) => VNode;
+  /** Replaces the single list of tiles, once the items have come. */
+  readonly sections?: VNode;
   /** Text that replaces an empty list. */
   readonly nothing: VNode;
   /** A button after the filters, which phones have no room for. */
@@ -45,6 +47,7 @@ export function ListPage<T>({
   error,
   arePeople = false,
   tile,
+  sections,
   nothing,
   action,
   orders = [],
@@ -72,14 +75,18 @@ export function ListPage<T>({
       >
         {action && <span class="wide">{action}</span>}
       </LibraryBar>
-      <h2 class="unseen">{heading}</h2>
+      {!sections && <h2 class="unseen">{heading}</h2>}
       {error !== undefined ? (
         <LoadError error={error} />
       ) : !isWaiting && total.value === 0 ? (
         empty
       ) : (
         <div class={isList.value ? 'as-list' : undefined}>
-          <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+          {sections && !isWaiting ? (
+            sections
+          ) : (
+            <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+          )}
           <LetterRail letters={letters} total={total.value} />
         </div>
       )}

@@ -16,7 +16,7 @@ import { isFirstWanted, readAddress, searched, searchKind } from '../../widgets/
 import './search.css';
 import { EmptySearch } from './empty-search.tsx';
 import { rememberSearch } from './recent-searches.ts';
-import { withVersion } from '../../components/names.ts';
+import { readBy, withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
@@ -138,8 +138,8 @@ function Results({ found, lists, decade, query }: ResultsProps) {
           <h2>{common.albumsPage}</h2>
           <ul>
             {albums
-              .map((album) => ({ ...album, artist: withVersion(album, album.artist) }))
-              .map(({ id, name, artist, cover }) => (
+              .map((album) => ({ ...album, artist: withVersion(album, album.artist), note: readBy(album) }))
+              .map(({ id, name, artist, note, cover }) => (
                 <li key={id}>
                   <a href={`/albums/${id}`}>
                     <Cover id={cover} name={name} />
@@ -150,6 +150,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
                       <PageMark href={`/albums/${id}`} />
                       {artist}
                     </span>
+                    {note && <span class="soft small cut">{note}</span>}
                   </a>
                 </li>
               ))}

@@ -5,7 +5,7 @@ import { Tile } from '../../components/lists/tile.tsx';
 import { common } from '../../locales/texts.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
 import { PlayButton } from './play-button.tsx';
-import { withVersion } from '../../components/names.ts';
+import { readBy, withVersion } from '../../components/names.ts';
 
 /** @param detail what stands below the name. Default: the artist. */
 export function AlbumTile({
@@ -19,7 +19,13 @@ export function AlbumTile({
 }) {
   const source = sourceOf(album);
   return (
-    <Tile href={source.href} name={album.name} detail={withVersion(album, detail)} cover={album.cover}>
+    <Tile
+      href={source.href}
+      name={album.name}
+      detail={withVersion(album, detail)}
+      note={readBy(album)}
+      cover={album.cover}
+    >
       <PlayButton isOnCover source={source} play={() => playAlbum(album)} />
       {children}
     </Tile>

@@ -17,8 +17,12 @@ export const HeardBar = ({ leftMs, durationMs }: { readonly leftMs: number; read
 );
 
 export function BookTile({ book }: { readonly book: AlbumJson }): VNode {
-  const { leftMs, durationMs } = book;
-  if (!leftMs) return <AlbumTile album={book} detail={leftMs === 0 ? common.finished : undefined} />;
+  const { leftMs, durationMs, series } = book;
+  if (!leftMs) {
+    const place = series && [series.name, series.part].filter(Boolean).join(' #');
+    const detail = [place, leftMs === 0 ? common.finished : book.artist].filter(Boolean).join(' · ');
+    return <AlbumTile album={book} detail={detail || undefined} />;
+  }
   return (
     <AlbumTile album={book} detail={common.timeLeft(listeningMs(leftMs))}>
       <HeardBar leftMs={leftMs} durationMs={durationMs} />

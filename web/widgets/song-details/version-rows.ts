@@ -3,7 +3,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { shownName } from '../../api/computer-names.ts';
-import { withVersion } from '../../components/names.ts';
+import { readBy, withVersion } from '../../components/names.ts';
 import { clock, date, size, timeOfDay } from '../../locales/format.ts';
 import { songDetails, albumPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -39,7 +39,7 @@ export function songRow(song: SongJson, computers: readonly ComputerJson[]): Des
 
 export const albumRow = (album: AlbumJson, computers: readonly ComputerJson[]): DescribedRow => ({
   name: album.name,
-  detail: withVersion(album, `${album.artist} · ${common.songs(album.songs)}`),
+  detail: withVersion(album, [album.artist, readBy(album), common.songs(album.songs)].filter(Boolean).join(' · ')),
   facts: [
     album.year > 0 ? String(album.year) : '',
     clock(album.durationMs / 1000),

@@ -1,5 +1,7 @@
 // Finds downloads by words. Unlike a computer's search, it needs no index and tolerates no typos.
+import type { AlbumJson } from '../../../../lib/api/library.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
+import { ownDiscTitle } from '../../../../lib/music/disc-title.ts';
 import { nameRanker, typedName } from '../../../../lib/music/searched-names.ts';
 import { matcher } from '../../../../lib/music/word-matcher.ts';
 
@@ -29,8 +31,10 @@ function bestFirst<T extends object>(
 export const foundSongs = (songs: readonly SongJson[], query: string): SongJson[] =>
   bestFirst(songs, query, { nameOf: ({ title }) => title, textOf: textOfSong });
 
-export const named = <T extends { readonly name: string; readonly artist?: string }>(
-  items: readonly T[],
-  query = '',
-): T[] =>
-  bestFirst(items, query, { nameOf: ({ name }) => name, textOf: ({ name, artist = '' }) => `${name} ${artist}` });
+type Named = Pick<AlbumJson, 'name'> & Partial<Pick<AlbumJson, 'artist' | 'discTitles' | 'narrators' | 'series'>>;
+
+const textOfNamed = ({ name, artist, series, narrators = [], discTitles = [] }: Named): string =>
+  [name, artist, series?.name, ...narrators, ...discTitles.map(({ title }) => ownDiscTitle(title))].join(' ');
+
+export const named = <T extends Named>(items: readonly T[], query = ''): T[] =>
+  bestFirst(items, query, { nameOf: ({ name }) => name, textOf: textOfNamed });

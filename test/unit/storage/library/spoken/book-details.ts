@@ -2,6 +2,7 @@
 import t from 'tap';
 import { decodeHolding, encodeHolding, type FileDescription } from '../../../../../lib/music/song.ts';
 import { corrected } from '../../../../../storage/library/correction.ts';
+import { narratorsOf, seriesOf } from '../../../../../storage/library/spoken/book-facts.ts';
 import { albumTagsOf } from '../../../../../storage/library/table/shared-tags.ts';
 import { type Fields, flacFile, id3File, mp4File, scannerIn } from '../../../../fixtures/music/tagged-files.ts';
 
@@ -69,4 +70,21 @@ t.test('music and podcasts have no series and no narrator, until their genre is 
   const music = await scan('song.bin', book({ ...fields, GENRE: 'Fiction' }));
   t.strictSame(factsOf(corrected(music, { genre: 'Audiobook' })), { ...NEAP, series: { ...NEAP.series, part: '2' } });
   t.strictSame(factsOf(corrected(await scan('song.bin', book(fields)), { genre: 'Classical' })), NOTHING);
+});
+
+t.test('a book has the series that its files agree on, and all of their narrators', async (t) => {
+  const file = (name: string, part: string, ...narrators: string[]) => ({
+    name: '',
+    artist: '',
+    series: { name, part },
+    narrators,
+  });
+  t.strictSame(seriesOf([file('Tide', '2'), file('Tide', '2'), file('Tide', '')]), { name: 'Tide', part: '2' });
+  t.strictSame(seriesOf([file('Tide', '1'), file('Tide', '2')]), { name: 'Tide', part: '' });
+  t.equal(seriesOf([file('Prologue', '1'), file('Storm', '2')]), undefined);
+  t.strictSame(narratorsOf([file('', '', 'Rob', 'Nell'), file('', '', 'Bo'), file('', '', 'Rob', 'Nell')]), [
+    'Rob',
+    'Nell',
+    'Bo',
+  ]);
 });

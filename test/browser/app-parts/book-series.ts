@@ -24,7 +24,7 @@ appTest('a series is in its order on every page, and a box names its discs', asy
   await becomes('main section :is(h2, h3)', ['Books', ...SERIES, 'Dunes', 'Podcasts', 'Kitchen Science']);
   t.strictSame(await faultsOf(page), []);
 
-  await page.locator('.tile a', { hasText: /Ebb.*Tidewater #2.*Read by Rob Birch/ }).click();
+  await page.locator('.tile a', { hasText: /Ebb.*#2 Tidewater.*Read by Rob Birch/ }).click();
   await becomes('.book-credit', ['Read by Rob Birch', 'Book 2 of Tidewater']);
   await becomes('main .tile h3', [...SERIES, 'Dunes']);
   t.strictSame(await faultsOf(page), []);

@@ -19,7 +19,8 @@ export const HeardBar = ({ leftMs, durationMs }: { readonly leftMs: number; read
 export function BookTile({ book }: { readonly book: AlbumJson }): VNode {
   const { leftMs, durationMs, series } = book;
   if (!leftMs) {
-    const place = series && [series.name, series.part].filter(Boolean).join(' #');
+    // The number comes first, because a long name is cut off.
+    const place = series?.part ? `#${series.part} ${series.name}` : series?.name;
     const detail = [place, leftMs === 0 ? common.finished : book.artist].filter(Boolean).join(' · ');
     return <AlbumTile album={book} detail={detail || undefined} />;
   }

@@ -1,5 +1,5 @@
-// Words that find a song although lists don't show them: its composer, work, disc title, genre and year, a book's series
-// and narrators, and the tags of other files with the same audio.
+// Words that find a song although lists don't show them: its composer, work, disc title, genre and year, a book's
+// series and narrators, and the tags of other files with the same audio.
 import { LRUCache } from 'lru-cache';
 import { type Words, wordsOf } from './words.ts';
 

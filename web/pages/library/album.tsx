@@ -182,6 +182,7 @@ export function Album() {
   const { page, error } = useAlbum(id);
   const series = useSeries(page?.album);
   usePageTint(page?.album.cover);
+
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
   if (page === undefined) return <Waiting />;

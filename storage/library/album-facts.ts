@@ -11,7 +11,6 @@ import {
 import type { Genre } from './genres.ts';
 import { formerAlbumIdsOf } from './former-album-ids.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
-import { splitDisc } from '../../lib/music/names.ts';
 import { type ReleaseDates, releaseDayIn } from '../../lib/music/release-day.ts';
 import { OTHER_SONGS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
@@ -33,9 +32,9 @@ export function describeAlbum(album: Album): void {
 
   const names = new Map<string, number>();
   const sorts = new Map<string, number>();
-  for (const { albumTags } of isOthers ? [] : songs) {
-    tally(names, splitDisc(albumTags.name).album);
-    tally(sorts, albumTags.sort);
+  for (const song of isOthers ? [] : songs) {
+    tally(names, song.albumName);
+    if (song.cell(COLUMN.namedByTitle) === 0) tally(sorts, song.albumTags.sort);
   }
 
   const { artist, mainArtist, year, addedSeconds, addedBy, cover } = factsOf(songs);

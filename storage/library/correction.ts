@@ -7,6 +7,7 @@ import { splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
+import { titleWithoutSubtitle } from './spoken/subtitle.ts';
 import { withBookDetails } from './spoken/book-details.ts';
 
 export type Correction = ManualGrouping &
@@ -55,7 +56,10 @@ export function corrected(
   correction: Correction | undefined,
   others: readonly FileDescription[] = [],
 ): FileDescription & ManualGrouping {
-  if (correction === undefined) return file;
+  if (correction === undefined) {
+    const title = titleWithoutSubtitle(file);
+    return title === file.tags.title ? file : { ...file, tags: { ...file.tags, title } };
+  }
 
   const { cover, genre, added, recording, edition, ...fields } = withoutLapsed(correction, [file, ...others]);
   const { tags: before, details } = file;
@@ -68,8 +72,8 @@ export function corrected(
     ...fields,
     ...(album && { album, albumArtist, disc: splitDisc(before.album).disc || before.disc }),
   };
-  tags.title = titleWithVersion(tags.title, labelOf(recording));
   if (genre !== undefined) tags.genre = [...new Set(genresIn(genre))].slice(0, TAG_VALUES_MAX);
+  tags.title = titleWithVersion(fields.title ?? titleWithoutSubtitle(file, tags.genre), labelOf(recording));
   // The album artist was the same as the song's artist, so it changes too.
   if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
 

@@ -8,6 +8,7 @@ import { editionMarkOf } from './grouping/editions.ts';
 import { folderCreditOf } from './grouping/scattered-albums.ts';
 import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
 import { type AlbumId, albumIdOf, artistIdOf, editionIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from './names.ts';
+import { formerSpokenIdsOf } from './spoken/former-spoken-ids.ts';
 import { COLUMN } from './table/columns.ts';
 
 /** The marks that a song's edition may have had. Editions with the same mark are named after their first songs, so a
@@ -46,6 +47,7 @@ export function formerAlbumIdsOf(id: AlbumId, songs: readonly LibrarySong[]): re
     const isFirstTrack = song.cell(COLUMN.track) === 1;
 
     for (const former of albumTags.former ?? []) ids.add(`al-${former}` as AlbumId);
+    if (song.joinedName !== '') continue;
     if (artists.size === 0) base = albumIdOf(albumCredit.text, name);
     artists.add(albumCredit.text);
     names.add(name).add(albumTags.name);
@@ -75,6 +77,8 @@ export function formerAlbumIdsOf(id: AlbumId, songs: readonly LibrarySong[]): re
   // Releases up to 0.8 listed an unknown CD among its artist's other songs.
   if ([...names].some(isUnknownCd))
     for (const { credit } of songs) ids.add(otherSongsIdOf(artistIdOf(credit.names[0] ?? '')));
+
+  if (songs.every((song) => song.is('spoken'))) for (const former of formerSpokenIdsOf(songs)) ids.add(former);
 
   ids.delete(id);
   return [...ids];

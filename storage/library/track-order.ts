@@ -1,9 +1,10 @@
 // The order of an album's songs, for every list. Track numbers decide where they can. Books and podcasts often have
 // none, or the same one on every file, and then the numbers in the file names decide. The dates of a podcast's
-// episodes come before all of these.
+// episodes, and the parts that a book's album tags name, come before all of these.
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { compareSortTexts } from '../../lib/music/collation.ts';
 import { inDateOrder } from './spoken/episode-order.ts';
+import { inPartOrder } from './spoken/joined-folder.ts';
 import { COLUMN } from './table/columns.ts';
 import { positionCell, type Row } from './table/row.ts';
 
@@ -77,18 +78,20 @@ function orderedDiscs<T extends Row>(songs: Iterable<T>): OrderedDisc<T>[] {
   return discs.map(([, disc]) => orderDisc(disc));
 }
 
+const inSpokenOrder = <T extends Row>(songs: readonly T[]): T[] => inDateOrder(inPartOrder(songs));
+
 export const inPlayingOrder = <T extends Row>(songs: Iterable<T>): T[] =>
-  inDateOrder(orderedDiscs(songs).flatMap((disc) => disc.songs));
+  inSpokenOrder(orderedDiscs(songs).flatMap((disc) => disc.songs));
 
 /** The value of `COLUMN.position` for those of an album's tracks whose numbers don't give their order. */
 export function positionCellsOf<T extends Row>(songs: Iterable<T>): ReadonlyMap<T, number> {
   const discs = orderedDiscs(songs);
   const byNumbers = discs.flatMap((disc) => disc.songs);
-  const byDates = inDateOrder(byNumbers);
+  const ordered = inSpokenOrder(byNumbers);
 
-  if (byDates.some((song, i) => song !== byNumbers[i])) {
-    const replaces = byDates.some(({ disc }) => disc > 0) ? 'discAndTrack' : 'track';
-    return new Map(byDates.map((song, i) => [song, positionCell(i + 1, replaces)]));
+  if (ordered.some((song, i) => song !== byNumbers[i])) {
+    const replaces = ordered.some(({ disc }) => disc > 0) ? 'discAndTrack' : 'track';
+    return new Map(ordered.map((song, i) => [song, positionCell(i + 1, replaces)]));
   }
 
   const cells = new Map<T, number>();

@@ -62,7 +62,7 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
   const isDolby = file.layout.container === 'mp4' && /^[ae]c-3$/.test(codec);
 
   const texts = new TagTexts(parsed, decode);
-  const { tags, guessed } = tagsOf(parsed, texts, { name, rootName, folder });
+  const { tags, guessed, spoken } = tagsOf(parsed, texts, { name, rootName, folder });
   const nameNumbers = nameNumbersOf(basename(path), tags);
   const tagDetails = detailsOf(parsed, {
     texts,
@@ -92,7 +92,8 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
       ...(isDolby && { channels: dolbyChannels(file.source) ?? 0 }),
       ...(covers.shown?.place === 'tags' && covers.file && { unusedCover: covers.file.id }),
       addedMs: cameMs(stats),
-      folder: albumFolderId(path, tags.disc),
+      folder: albumFolderId(spoken?.isInSubfolder ? dirname(path) : path, tags.disc),
+      ...(spoken?.isOwn && { hasOwnFolder: true }),
       formerAlbums: [],
       formerArtists: [],
       chapters: chaptersOf(file, parsed, texts.native, durationMs),

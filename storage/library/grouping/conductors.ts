@@ -1,4 +1,5 @@
-// Classical recordings often name the composer as their artist, so only the conductor tells two performances apart.
+// Classical recordings often name the composer as their artist, so only the conductor tells two performances apart. The
+// narrator does the same for two readings of a book.
 import { fold } from '../../../lib/music/fold.ts';
 import { NOT_IN_NAMES } from '../../../lib/music/names.ts';
 import type { Row } from '../table/row.ts';
@@ -19,7 +20,8 @@ function areOnePerson(a: string, b: string): boolean {
 
 /** A missing tag is no evidence. */
 export function haveOtherConductors({ albumTags: a }: Row, { albumTags: b }: Row): boolean {
-  const others = b.conductors;
-  if (!a.conductors || !others) return false;
-  return !a.conductors.some((name) => others.some((other) => name === other || areOnePerson(name, other)));
+  const names = a.narrators ?? a.conductors;
+  const others = b.narrators ?? b.conductors;
+  if (!names || !others) return false;
+  return !names.some((name) => others.some((other) => name === other || areOnePerson(name, other)));
 }

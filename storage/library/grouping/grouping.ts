@@ -2,20 +2,21 @@
 // albums are grouped again from scratch, so the result depends only on the entries and never on their order of arrival.
 import type { LibrarySong } from '../album-artist-genre.ts';
 import { splitDisc } from '../../../lib/music/names.ts';
-import { type AlbumId, albumIdOfKey, albumKeyOf, editionIdOf } from '../names.ts';
+import { type AlbumId, albumIdOfKey, albumKeyOf } from '../names.ts';
+import { joinedAlbumsIn } from '../spoken/joined-folder.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { SongTable } from '../table/song-table.ts';
 import { positionCellsOf } from '../track-order.ts';
-import { editionMarkOf, editionsOf } from './editions.ts';
+import { albumsAmong } from './album-ids.ts';
 import { albumCreditsIn, ownAlbumCredit } from './folder-album.ts';
 import { joinedCreditsOf, NAMESAKE_SONGS_MAX } from './scattered-albums.ts';
 import { tracksOf } from './tracks.ts';
-import { versionsOf } from './versions.ts';
 
 export class Grouping {
   readonly #table: SongTable;
   readonly #onTrack: (encodings: readonly LibrarySong[]) => void;
-  // These four sets hold the keys of the groups that `regroup` has yet to work on.
+  // These five sets hold the keys of the groups that `regroup` has yet to work on.
+  readonly #spokenFolders = new Set<number>();
   readonly #folders = new Set<number>();
   /** Values of `albumAndYear`. */
   readonly #namesakes = new Set<number>();
@@ -41,6 +42,7 @@ export class Grouping {
 
   /** Marks the groups that an entry is in as changed. `added` needs the same for a new entry. */
   removing(song: LibrarySong): void {
+    this.#spokenFolders.add(song.cell(COLUMN.spokenFolder));
     this.#folders.add(song.cell(COLUMN.folder));
     this.#namesakes.add(song.cell(COLUMN.albumAndYear));
     this.#albums.add(song.cell(COLUMN.albumKey));
@@ -49,6 +51,7 @@ export class Grouping {
 
   /** Groups whatever has changed. Yields the number of entries after each group, so the caller can take breaks. */
   *regroup(): Generator<number> {
+    for (const folder of drain(this.#spokenFolders)) yield this.#joinSpoken(folder);
     for (const folder of drain(this.#folders)) {
       const songs = this.#table.having('folder', folder);
       for (const [song, credit] of albumCreditsIn(songs)) {
@@ -61,7 +64,10 @@ export class Grouping {
     for (const key of drain(this.#albums)) {
       const songs = this.#table.having('albumKey', key);
       const base = albumIdOfKey(this.#table.columns.texts.at(key));
-      for (const [id, edition] of withAlbumIds(base, songs)) this.#groupTracks(edition, id);
+      for (const album of albumsAmong(songs, base)) {
+        for (const song of album.songs) this.#table.update(song, 'namedByTitle', Number(album.isNamedByTitle));
+        this.#groupTracks(album.songs, album.id);
+      }
       yield songs.length;
     }
     for (const match of drain(this.#singles)) {
@@ -75,6 +81,24 @@ export class Grouping {
 
   #numberOf(credit: LibrarySong['credit']): number {
     return this.#table.columns.credits.numberOf(credit);
+  }
+
+  /** Joins the files of a book's or show's folder. The later steps leave those alone. @returns the number of entries */
+  #joinSpoken(folder: number): number {
+    const songs = this.#table.having('spokenFolder', folder);
+    const joined = joinedAlbumsIn(songs);
+
+    for (const song of songs) {
+      const album = joined.get(song);
+      const name = this.#table.columns.texts.numberOf(album?.name ?? '');
+      const credit = this.#numberOf(album?.credit ?? ownAlbumCredit(song));
+      if (name === song.cell(COLUMN.joinedName) && (name === 0 || credit === song.cell(COLUMN.albumCredit))) continue;
+
+      this.#table.update(song, 'joinedName', name);
+      this.#move(song, credit);
+      this.#folders.add(song.cell(COLUMN.folder));
+    }
+    return songs.length;
   }
 
   #setFolderCredit(song: LibrarySong, credit: number): void {
@@ -100,12 +124,16 @@ export class Grouping {
     return songs.length;
   }
 
-  /** Sets a song's album artist, and marks the album that it leaves and the one that it joins as changed. */
   #credit(song: LibrarySong, credit: number): void {
-    if (song.cell(COLUMN.albumKey) !== 0 && song.cell(COLUMN.albumCredit) === credit) return;
+    const isUnchanged = song.cell(COLUMN.albumKey) !== 0 && song.cell(COLUMN.albumCredit) === credit;
+    if (!isUnchanged && song.cell(COLUMN.joinedName) === 0) this.#move(song, credit);
+  }
+
+  /** Sets a song's album artist, and marks the album that it leaves and the one that it joins as changed. */
+  #move(song: LibrarySong, credit: number): void {
     this.#albums.add(song.cell(COLUMN.albumKey));
     this.#table.update(song, 'albumCredit', credit);
-    const key = albumKeyOf(song.albumCredit.text, splitDisc(song.albumTags.name).album);
+    const key = albumKeyOf(song.albumCredit.text, song.joinedName || splitDisc(song.albumTags.name).album);
     this.#table.update(song, 'albumKey', this.#table.columns.texts.numberOf(key));
     this.#albums.add(song.cell(COLUMN.albumKey));
   }
@@ -139,21 +167,4 @@ function* drain(keys: Set<number>): Generator<number> {
     keys.delete(key);
     if (key !== 0) yield key;
   }
-}
-
-/** Divides the songs with one album artist and album name into editions, each with its id. An album keeps the id of
- *  its artist and name (`base`) unless it has to share it. Editions of deleted files don't count. */
-function withAlbumIds(base: AlbumId, all: readonly LibrarySong[]): [AlbumId, readonly LibrarySong[]][] {
-  const editions = versionsOf(all).flatMap(([version, some]) =>
-    editionsOf(some).map((songs) => {
-      const first = songs[0] as LibrarySong;
-      return { songs, first, mark: editionMarkOf(first) + version };
-    }),
-  );
-  return editions.map(({ songs, first, mark }) => {
-    const rivals = editions.filter((other) => other.first.exists && other.first !== first);
-    const namesakes = rivals.filter((other) => other.mark === mark);
-    const detail = namesakes.some((other) => other.first.titleHash === first.titleHash) ? first.id : first.titleHash;
-    return [rivals.length === 0 ? base : editionIdOf(base, namesakes.length === 0 ? mark : `${mark} ${detail}`), songs];
-  });
 }

@@ -1,22 +1,15 @@
 // The dates of a podcast's episodes, and the order that they give. Hosts name files by ids or titles, and track numbers
 // start again with a season, so a full date counts for more than any other number.
 import { compareSortTexts } from '../../../lib/music/collation.ts';
-import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
-import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 
 const DAY = /^(19|20)\d\d-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 const DAY_WITHOUT_SEPARATORS = /^(\d{4})(\d\d)(\d\d)$/;
 
-function isEpisode(song: Row): boolean {
-  const genres = song.columns.genres.at(song.cell(COLUMN.genres));
-  return genres.some(isAudiobookGenre) && genres.some(isPodcastGenre);
-}
-
 /** An episode's day as YYYY-MM-DD: the one in its tags, or else in its file name, as in "2026-03-14 Salt.mp3" or
  *  "20260314 Salt.mp3". Books and music have none. */
 export function episodeDateOf(song: Row | undefined): string | undefined {
-  if (song === undefined || !isEpisode(song)) return undefined;
+  if (!song?.is('episode')) return undefined;
 
   const { releaseDate = '', originalReleaseDate = '' } = song.albumTags;
   const numbers = song.nameNumbers.map((number) => String(number).padStart(2, '0'));

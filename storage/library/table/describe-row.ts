@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { encode } from '../../../lib/codec.ts';
 import { encodeDetails, type FileDetails, NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
+import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { guestPictureOf, pictureKeyOf, pictureTextsOf } from '../artist-picture-rank.ts';
 import type { Entry } from '../entries.ts';
 import { titleWithoutGuests } from '../grouping/guests.ts';
@@ -82,6 +83,28 @@ function flagsOf(entry: Entry, { song, tags, details, excerpt }: FileDescription
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
     (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle)
   );
+}
+
+function spokenFlagsOf({ tags: { album, genre }, details }: FileDescription, original: FileDescription): number {
+  if (!genre.some(isAudiobookGenre)) return 0;
+
+  // Someone who edits files onto one album means them to be one book.
+  const mayBeWhole = details.chapters.length > 1 && album === original.tags.album;
+  return (
+    FLAG.spoken |
+    (genre.some(isPodcastGenre) ? FLAG.episode : 0) |
+    (mayBeWhole ? FLAG.chaptered : 0) |
+    (details.guessed.includes('album') ? FLAG.guessedAlbum : 0) |
+    (details.guessed.includes('track') ? FLAG.guessedTrack : 0)
+  );
+}
+
+/** Files whose album was edited or merged by hand leave the others in their folder. */
+function spokenFolderOf(shown: FileDescription & ManualGrouping, original: FileDescription): string {
+  const { tags, details, edition } = shown;
+  if (!details.hasOwnFolder || tags.album === '' || !tags.genre.some(isAudiobookGenre) || mergeKeyOf(edition))
+    return '';
+  return `${details.folder} ${tags.album === original.tags.album ? '' : plainName(tags.album)}`;
 }
 
 /** Writes the size, length and quality of the audio, and which part of which file it is. */
@@ -183,7 +206,8 @@ export function describeRow(
   const isOriginalVague = isVague(original);
   if (!isOriginalVague) writeMatch(original);
   const isShownVague = shown === original ? isOriginalVague : isVague(shown);
-  cells[COLUMN.flags] = flagsOf(entry, shown) | (isOwn ? FLAG.own : 0) | (isShownVague ? FLAG.vague : 0);
+  cells[COLUMN.flags] =
+    flagsOf(entry, shown) | spokenFlagsOf(shown, original) | (isOwn ? FLAG.own : 0) | (isShownVague ? FLAG.vague : 0);
 
   writeAudio(columns, shown);
   writeDates(details, others);
@@ -192,7 +216,9 @@ export function describeRow(
   cells[COLUMN.addedBy] = columns.peers.numberOf(owners[0] ?? '');
   cells[COLUMN.keywords] = columns.texts.numberOf(keywordsOf(shown, others));
   cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
+
   writeAlbumClues(columns, entry, shown, album);
+  if (entry.state !== 'image') cells[COLUMN.spokenFolder] = columns.texts.numberOf(spokenFolderOf(shown, original));
 
   return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };
 }

@@ -53,7 +53,7 @@ const GENRES_BY_FOLDER: ReadonlyMap<string, AddedGenre> = new Map([
 ]);
 
 /** Also recognises "My Audiobooks" and "Audiobooks (2)". */
-const genreOfFolder = (name: string): AddedGenre | undefined =>
+export const genreOfFolder = (name: string): AddedGenre | undefined =>
   GENRES_BY_FOLDER.get(keyBeforeBrackets(name).replace(/^my/, ''));
 
 /** The nearest folder decides. One that is named after the file's own artist or album is no sign. */
@@ -101,19 +101,23 @@ export function withAudiobookGenre(genres: readonly string[], sign: string | und
   return isMarked ? genres : [...genres.slice(0, TAG_VALUES_MAX - 1), added];
 }
 
+interface BookPath {
+  readonly name: string;
+  /** Whether its folder stands for one book or show. */
+  readonly isOwn: boolean;
+}
+
 type Names = Readonly<Record<'album' | 'albumArtist' | 'artist' | 'title', string>>;
 
-/** Below a folder such as Audiobooks, the files of one folder belong together. Any other file is a book by itself. */
-function albumOfLooseFile(signs: AudiobookSigns, title: string): string {
-  const folder = signs.name.split(/[\\/]/).at(-2);
-  const isPart = folder && genreOfFolders(signs) && !genreOfFolder(folder) && !/\.m4b$/i.test(signs.name);
-  return isPart ? cleanText(folder) : title;
+/** The files in a book's own folder belong together. Any other file is a book by itself, and so is an M4B. */
+function albumOfLooseFile({ name, isOwn }: BookPath, title: string): string {
+  return isOwn && !/\.m4b$/i.test(name) ? cleanText(name.split(/[\\/]/).at(-2)) : title;
 }
 
 /** A folder such as Audiobooks names no author and no book. Every book gets an album, because that is what lists show.
  *  @param tagged the names in the file's tags, which stay as they are */
-export function namesOfBook(signs: AudiobookSigns, shown: Names, tagged: Names): Omit<Names, 'title'> {
+export function namesOfBook(path: BookPath, shown: Names, tagged: Names): Omit<Names, 'title'> {
   const nameIn = (field: keyof Names): string => tagged[field] || (genreOfFolder(shown[field]) ? '' : shown[field]);
-  const album = nameIn('album') || albumOfLooseFile(signs, shown.title);
+  const album = nameIn('album') || albumOfLooseFile(path, shown.title);
   return { artist: nameIn('artist'), albumArtist: nameIn('albumArtist'), album };
 }

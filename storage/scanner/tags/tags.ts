@@ -5,7 +5,7 @@ import type { Guessable } from '../../../lib/music/file-details.ts';
 import { isSame } from '../../../lib/music/fold.ts';
 import { genresIn } from '../../../lib/music/genre-list.ts';
 import type { Tags } from '../../../lib/music/song.ts';
-import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { genreOfSigns, namesOfBook, withAudiobookGenre } from './audiobook-signs.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
@@ -16,6 +16,7 @@ import { datesOf } from './tag-dates.ts';
 import { type FileNames, hasDefaultDisc, partOf, positionInPath, positionInTags } from './track-numbers.ts';
 import { unknownCdOf } from './unknown-cd.ts';
 import { titleWithVersion } from '../../library/names.ts';
+import { type OwnFolder, ownFolderOf } from '../../library/spoken/own-folder.ts';
 import { releaseTypesOf, trackVersionOf } from './extended-details.ts';
 
 /** Reads a text again that was taken for Latin-1. */
@@ -86,14 +87,16 @@ export const saySomething = ({ common }: ParsedTags): boolean => [common.title, 
 export interface TagsShown {
   readonly tags: Tags;
   readonly guessed: readonly Guessable[];
+  /** Only for a book or an episode. */
+  readonly spoken: OwnFolder | undefined;
 }
 
 const NO_GUESS: Guess = { title: '', artist: '', album: '', albumArtist: '', track: 0, disc: 0, year: 0 };
 
 /** What the names of a file and its folders add to its tags. */
-function guessBeside(said: Omit<Tags, 'genre'>, names: FileNames): Guess {
+function guessBeside(said: Omit<Tags, 'genre'>, names: FileNames, isInBook = false): Guess {
   const guess = guessNames(said, names);
-  return said.album === '' || said.title === '' ? guess : { ...guess, ...positionInPath(said, names) };
+  return (said.album === '' && !isInBook) || said.title === '' ? guess : { ...guess, ...positionInPath(said, names) };
 }
 
 function guessNames(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Guess {
@@ -133,19 +136,6 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     disc,
     year: datesOf(texts.native).year,
   };
-  const guess = guessBeside(said, names);
-  // "Track 1" is still better than the name of a file, unless that name is a numbered song's.
-  const shownTitle = said.title || (guess.track === 0 && title) || guess.title;
-  const part = said.album === '' ? 0 : partOf(names.name, said);
-  const shown = {
-    title: shownTitle,
-    artist: said.artist || guess.artist,
-    album: said.album || guess.album || unknownCdOf({ tag: texts.first('album'), title: shownTitle, path: names.name }),
-    albumArtist: said.albumArtist || (common.compilation === true ? VARIOUS_ARTISTS : guess.albumArtist),
-    track: said.track || guess.track,
-    disc: (hasDefaultDisc(parsed, texts.native) && part) || said.disc || guess.disc || part,
-    year: said.year || guess.year,
-  };
 
   const signs = {
     name: names.name,
@@ -157,10 +147,28 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     genres: genresOf(common.genre ?? []),
   };
   const genre = withAudiobookGenre(signs.genres, genreOfSigns(signs));
-  if (genre.some(isAudiobookGenre)) Object.assign(shown, namesOfBook(signs, shown, said));
+  const isEpisode = genre.some(isPodcastGenre);
+  const spoken = genre.some(isAudiobookGenre) ? ownFolderOf(names.name, { isEpisode }) : undefined;
+
+  const guess = guessBeside(said, spoken?.isInSubfolder ? { ...names, name: spoken.name } : names, spoken?.isOwn);
+  // "Track 1" is still better than the name of a file, unless that name is a numbered song's.
+  const shownTitle = said.title || (guess.track === 0 && title) || guess.title;
+  const part = spoken?.disc || (said.album === '' ? 0 : partOf(names.name, said));
+  const shown = {
+    title: shownTitle,
+    artist: said.artist || guess.artist,
+    album: said.album || guess.album || unknownCdOf({ tag: texts.first('album'), title: shownTitle, path: names.name }),
+    albumArtist: said.albumArtist || (common.compilation === true ? VARIOUS_ARTISTS : guess.albumArtist),
+    track: said.track || guess.track,
+    disc: (hasDefaultDisc(parsed, texts.native) && part) || said.disc || guess.disc || part,
+    year: said.year || guess.year,
+  };
+
+  if (spoken) Object.assign(shown, namesOfBook(spoken, shown, said));
 
   return {
     tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
+    spoken,
   };
 }

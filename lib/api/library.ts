@@ -34,7 +34,7 @@ export const AlbumSchema = object(
     musicBrainzId: { ...text, description: 'MusicBrainz release ID, as a UUID' },
     coverSource: { ...choice(['coverArtArchive']), description: 'Present if the cover was found online' },
     isCompilation: flag,
-    version: { ...text, description: 'Edition, such as "Deluxe Edition"' },
+    version: { ...text, description: 'Edition, such as "Deluxe Edition", or the date of a concert' },
     releaseDate: date,
     originalReleaseDate: date,
     releaseTypes: array(text),
@@ -114,7 +114,10 @@ const AlbumPageSchema = object(
     album: AlbumSchema,
     tracks: array(TrackSchema, { description: 'Songs, sorted by disc and track' }),
   },
-  { otherVersions: array(AlbumSchema, { description: 'Absent if the artist has no other album of this name' }) },
+  {
+    otherVersions: array(AlbumSchema, { description: 'Absent if the artist has no other album of this name' }),
+    splitInto: array(albumId, { description: 'If the requested ID is that of an album that was split: all its parts' }),
+  },
 );
 export type AlbumPageJson = Infer<typeof AlbumPageSchema>;
 

@@ -51,6 +51,7 @@ export interface OfflineOptions {
 
 /** A pinned album or playlist, looked up in the library. */
 interface Resolved {
+  /** The pin as it is stored. The halves of an album that was split share theirs. */
   readonly collection: Collection;
   /** Undefined if the album or playlist was deleted. */
   readonly contents: Contents | undefined;
@@ -110,7 +111,12 @@ export class Offline {
 
       if (!isPinned) {
         if (pins.length === 0) throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
-        for (const { collection } of pins) await store.setCollection(collection, false);
+        for (const pin of pins) {
+          const otherHalves = this.#resolved.filter((each) => each !== pin && each.collection === pin.collection);
+          for (const half of otherHalves)
+            if (half.contents) await store.setCollection({ kind: asked.kind, id: half.contents.id }, true);
+          await store.setCollection(pin.collection, false);
+        }
       } else if (pins.length === 0) {
         if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
         this.#checkRoom(audios, await catalog.library());
@@ -220,6 +226,13 @@ export class Offline {
     return { collection, contents, audios };
   }
 
+  /** A pin on an album that was split keeps each half. */
+  async #resolvePin(pin: Collection): Promise<Resolved[]> {
+    const halves = pin.kind === 'album' ? (await this.#options.catalog.library()).albumsUnder(pin.id) : [];
+    if (halves.length < 2) return [await this.#resolve(pin)];
+    return Promise.all(halves.map(async ({ id }) => ({ ...(await this.#resolve({ ...pin, id })), collection: pin })));
+  }
+
   /** Looks up the pinned collections again, and brings the download queue in line with them. */
   async #update(): Promise<void> {
     if (this.#isIdle) return;
@@ -228,7 +241,7 @@ export class Offline {
 
     const startedAt = performance.now();
     const resolved: Resolved[] = [];
-    for (const collection of store.collections) resolved.push(await this.#resolve(collection));
+    for (const collection of store.collections) resolved.push(...(await this.#resolvePin(collection)));
     const library = await catalog.library();
 
     this.#resolved = resolved;

@@ -28,6 +28,8 @@ export const hidden = defineMarks({
       /** @param id that of a song or an artist */
       has: (profile: Profile, id: string): boolean => marks.get(profile, id) !== undefined,
 
+      albumsMarkedUnder: (profile: Profile, id: string) => marks.albumsMarkedUnder(profile, id),
+
       isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
 
       currentId: (thing: Thing): string => marks.currentId(thing),

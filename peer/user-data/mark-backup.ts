@@ -7,7 +7,7 @@ import { type Backup, type Fields, type MergeContext, type MergeTarget, winnersB
 import type { ActionsOf } from './base/kind.ts';
 import { type Profile, profileField } from './base/profile.ts';
 import type { hidden } from './hidden.ts';
-import { firstMark, MARK, MARK_KEYS, type MarkRegister, ratingField, type Thing } from './mark-records.ts';
+import { firstMark, MARK, MARK_KEYS, type Marked, type MarkRegister, ratingField, type Thing } from './mark-records.ts';
 import { storedMarks } from './marks.ts';
 import type { ratings } from './rating.ts';
 import type { stars } from './star.ts';
@@ -63,6 +63,21 @@ function restoredIdOf(thing: Thing, { idOf, playlistIds, people }: MergeContext<
   return playlistIds.get(thing.id) ?? people.hidden.currentId(thing);
 }
 
+const ACTIONS = { star: 'stars', rating: 'ratings', hidden: 'hidden' } as const;
+
+/** The ids and names under which a mark is backed up. A library that is rebuilt from the backup may not know an album's
+ *  former ids, nor which of its halves a mark was meant for. */
+function subjectsOf(
+  marked: Required<Marked>,
+  register: MarkRegister,
+  { people, library }: Pick<MergeTarget<People>, 'library' | 'people'>,
+): readonly { readonly id: string; readonly name: string }[] {
+  const albums = marked.what === 'album' ? library.albumsUnder(marked.id) : [];
+  if (albums.length > 1) return people[ACTIONS[register]].albumsMarkedUnder(marked.profile, marked.id);
+  if (albums.length === 1 && register === 'hidden') return albums;
+  return [{ id: people.hidden.currentId(marked), name: marked.name }];
+}
+
 function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
   const { type, register, countedAs, existing } = options;
   const types = type === 'hidden' ? [type, ...OWN_TYPES.values()] : [type];
@@ -76,29 +91,23 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
         const marked = MARK_KEYS[register].parse(key);
         if (!marked) continue;
         const value = mark.record.number;
-        // A recording may have outdated ratings under its other IDs.
-        if (type === 'rating' && people.ratings.ratingOf(marked.profile, marked.id) !== value) continue;
-        // A library that is rebuilt from retagged files doesn't know an album's former ids.
-        const album = type === 'hidden' && marked.what === 'album' ? library.album(marked.id) : undefined;
-        all.push({
-          record: {
-            type: OWN_TYPES.get(marked.what) ?? type,
-            ...marked,
-            id: album?.id ?? people.hidden.currentId(marked),
-            name: album?.name ?? MARK.readLater(mark.record, 'name') ?? '',
-            value,
-          },
-          lamport: mark.lamport,
-        });
+        const name = MARK.readLater(mark.record, 'name') ?? '';
+        for (const subject of subjectsOf({ ...marked, name }, register, { people, library })) {
+          // A recording may have outdated ratings under its other IDs.
+          if (type === 'rating' && people.ratings.ratingOf(marked.profile, subject.id) !== value) continue;
+          all.push({
+            record: { type: OWN_TYPES.get(marked.what) ?? type, ...marked, id: subject.id, name: subject.name, value },
+            lamport: mark.lamport,
+          });
+        }
       }
       for (const { record } of all.sort((a, b) => a.lamport - b.lamport)) yield record;
     },
     merger: (context) => {
       const exists = existing(context);
       let stored: Set<string> | undefined;
-      return async (record) => {
+      const restore = async (record: MarkRecord, id: string) => {
         const { profile, what, value } = record;
-        const id = restoredIdOf(record, context);
         if (exists({ ...record, id })) {
           if (type === 'rating' && context.people.ratings.ratingOf(profile, id) !== value) context.skip('changedSince');
           return [];
@@ -112,6 +121,15 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
         if (stored?.has(key) || stored?.has(MARK_KEYS[register].of(record))) return [];
         if (!context.isPending(key)) context.count(countedAs);
         return [{ key, value: MARK.encode(firstMark(register, record, value)) }];
+      };
+
+      return async (record) => {
+        const halves = record.what === 'album' ? context.library.albumsUnder(record.id) : [];
+        if (halves.length < 2) return restore(record, restoredIdOf(record, context));
+
+        const changes = [];
+        for (const { id, name } of halves) changes.push(...(await restore({ ...record, name }, id)));
+        return changes;
       };
     },
     songsIn: ({ what, id }) => (what === 'song' ? [id as SongId] : []),

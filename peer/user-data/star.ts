@@ -25,6 +25,8 @@ export const stars = defineMarks({
     at: (profile: Profile, id: string, storedIds?: readonly SongId[]): WallClock | undefined =>
       marks.get(profile, id, storedIds)?.number,
 
+    albumsMarkedUnder: (profile: Profile, id: string) => marks.albumsMarkedUnder(profile, id),
+
     isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
 
     /** Starred songs of a person, the latest first. */

@@ -4,6 +4,7 @@
 import { splitDisc } from '../../lib/music/names.ts';
 import { isUnknownCd } from '../scanner/tags/path-words.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
+import { fullDateOf, sharedDateOf } from './grouping/concerts.ts';
 import { editionMarkOf } from './grouping/editions.ts';
 import { folderCreditOf } from './grouping/scattered-albums.ts';
 import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
@@ -13,8 +14,7 @@ import { COLUMN } from './table/columns.ts';
 
 /** The marks that a song's edition may have had. Editions with the same mark are named after their first songs, so a
  *  song that may have been the first also gives marks with its id and its title. */
-function marksOf(song: LibrarySong, isFirst: boolean): string[] {
-  const mark = editionMarkOf(song);
+function marksOf(song: LibrarySong, isFirst: boolean, mark = editionMarkOf(song)): string[] {
   const details = isFirst ? [song.id, song.titleHash] : [];
   return [...versionMarksOf(song).map((version) => mark + version), ...details.map((detail) => `${mark} ${detail}`)];
 }
@@ -38,6 +38,7 @@ export function formerAlbumIdsOf(id: AlbumId, songs: readonly LibrarySong[]): re
   const names = new Set<string>();
   const marks = new Set<string>();
   const discStarts = discStartsOf(songs);
+  const date = sharedDateOf(songs);
   let base = id;
 
   for (const song of songs) {
@@ -54,6 +55,9 @@ export function formerAlbumIdsOf(id: AlbumId, songs: readonly LibrarySong[]): re
 
     const mayHaveNamedEdition = (isFirstTrack && (id !== base || isInMergedAlbum(song))) || discStarts.has(song.place);
     for (const mark of marksOf(song, mayHaveNamedEdition)) marks.add(mark);
+    if (date !== '' && fullDateOf(song) === date)
+      for (const mark of marksOf(song, mayHaveNamedEdition, date)) marks.add(mark);
+    if (song.cell(COLUMN.concertOf) !== 0) editions.add(song.columns.texts.at(song.cell(COLUMN.concertOf)) as AlbumId);
 
     if (song.namesAlbumArtist) continue;
     const isGuest = own !== '' && own !== albumCredit.text;

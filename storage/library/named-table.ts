@@ -20,6 +20,8 @@ interface NamedTableOptions<T> {
   /** Fills a stale row. */
   readonly describe: (view: T) => void;
   readonly onChange: (view: T) => void;
+  /** Picks the heirs of a former id that several claim. It gets them by seniority. Default: the first. */
+  readonly heirsAmong?: (claimants: readonly T[]) => readonly T[];
   /** Another table whose rows the orders compare. */
   readonly sortsBy?: { describeAll(): void };
 }
@@ -29,6 +31,8 @@ export class NamedTable<T extends View> {
   readonly #options: NamedTableOptions<T>;
   readonly #orders: SortedRows[] = [];
   readonly #stale = new Set<number>();
+  /** The heirs of the former ids that several claim. Choosing them reads all their songs. */
+  readonly #contested = new Map<string, readonly T[]>();
   readonly #views: (T | undefined)[] = [];
 
   constructor(rows: NamedRows, options: NamedTableOptions<T>) {
@@ -50,11 +54,24 @@ export class NamedTable<T extends View> {
 
   /** Like `get`, but also accepts a former id, under which apps, likes and ratings may know it. */
   find(id: string): T | undefined {
+    return this.get(id) ?? this.heirsOf(id)[0];
+  }
+
+  /** Those that an id stands for, starting with the one that it opens. Only a former id can have several. */
+  heirsOf(id: string): readonly T[] {
     const current = this.get(id);
-    if (current) return current;
+    if (current) return [current];
+    const known = this.#contested.get(id);
+    if (known) return known;
+
     this.describeAll();
-    const heirs = this.rows.heirsOf(id).map((row) => this.at(row));
-    return heirs.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1))[0];
+    const claimants = this.rows.heirsOf(id).map((row) => this.at(row));
+    if (claimants.length < 2) return claimants;
+
+    claimants.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1));
+    const heirs = this.#options.heirsAmong?.(claimants) ?? claimants.slice(0, 1);
+    this.#contested.set(id, heirs);
+    return heirs;
   }
 
   /** The former ids of an album or artist, except those that another one has now. */
@@ -102,6 +119,7 @@ export class NamedTable<T extends View> {
 
   changed(row: number): void {
     this.#options.onChange(this.at(row));
+    if (this.#contested.size > 0) this.#contested.clear();
     if (this.#stale.has(row)) return;
     this.#stale.add(row);
     for (const order of this.#orders) order.changed.add(row);

@@ -4,6 +4,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
 import { type CorrectionOrigin, type CorrectionScope, everythingUnder } from './correction.ts';
+import { areOfOtherDays, mayBeOtherConcerts } from './grouping/concerts.ts';
 import { haveOtherConductors } from './grouping/conductors.ts';
 import { areNeighbours, areNumberedAsSeries, areOtherParts } from './grouping/parts.ts';
 import { areOtherPerformances, CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
@@ -34,14 +35,17 @@ const ALBUM_ENTRIES_MAX = 512;
 const withoutAdvisory = (title: string): string =>
   plainName(title.replace(/ [([](?:clean|edited|explicit)(?: version)?[)\]]$/i, ''));
 
-/** Whether two entries are different parts of a book or series, or performances under different conductors. */
-const areKeptApart = (a: LibrarySong, b: LibrarySong): boolean => areOtherParts(a, b) || areOtherPerformances(a, b);
+/** Whether two entries are different parts of a book or series, or performances under different conductors or on
+ *  different days. */
+const areKeptApart = (a: LibrarySong, b: LibrarySong): boolean =>
+  areOtherParts(a, b) || areOtherPerformances(a, b) || mayBeOtherConcerts(a, b);
 
 /** Like `areKeptApart`, but by the files alone, because corrections must not decide where corrections apply. */
 function mayOnlyLookAlike(a: LibrarySong, b: LibrarySong): boolean {
   if (!haveSameFileTags(a, b)) return false;
   const wereListedTogether = (a.exists && b.exists) || a.is('deletedPart') || b.is('deletedPart');
-  return haveOtherConductors(a, b) || areNumberedAsSeries(a, b) || (wereListedTogether && areNeighbours(a, b));
+  const mayBeOtherPerformances = haveOtherConductors(a, b) || areOfOtherDays(a, b);
+  return mayBeOtherPerformances || areNumberedAsSeries(a, b) || (wereListedTogether && areNeighbours(a, b));
 }
 
 const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];

@@ -87,7 +87,8 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     const library = await session.catalog.soFar();
     const album = library.album(params.id);
     const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
-    return otherVersions.length > 0 ? { ...page, otherVersions } : page;
+    const splitInto = library.albumsUnder(params.id).map(({ id }) => id);
+    return { ...page, ...(otherVersions.length > 0 && { otherVersions }), ...(splitInto.length > 1 && { splitInto }) };
   },
 
   'GET /api/artists': async ({ query, core }) => {

@@ -4,17 +4,17 @@
 // year. Parts stay together unless their track lists contradict, as when they have other songs at the same positions.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
-import { areOtherPerformances, fitSamePosition } from './same-recording.ts';
+import { areOtherPerformances, fitSamePosition, haveSameId, haveSameTitleAndLength } from './same-recording.ts';
 import { isInMergedAlbum } from './versions.ts';
 
 /** One contradiction is a typo or a bonus track. */
-const CONTRADICTIONS_MIN = 2;
+export const CONTRADICTIONS_MIN = 2;
 /** These bound the work for a pile of rips that are all called "Unknown Album". */
-const EDITIONS_MAX = 64;
+export const EDITIONS_MAX = 64;
 const COMPARED_PER_POSITION = 8;
 
 /** The songs of an edition or of a part, with the evidence by which it is compared with others. */
-class Edition<T extends Row> {
+export class Edition<T extends Row> {
   readonly songs: T[] = [];
   readonly positions = new Map<number, T[]>();
   readonly releases = new Set<string>();
@@ -65,6 +65,10 @@ class Edition<T extends Row> {
     ).length;
   }
 
+  get marks(): ReadonlySet<string> {
+    return new Set(this.songs.map(editionMarkOf));
+  }
+
   get contradictsItself(): boolean {
     const clashes = [...this.positions.values()].filter(([first, ...rest]) =>
       rest.some((song) => !fitSamePosition(first as T, song)),
@@ -76,23 +80,52 @@ class Edition<T extends Row> {
 const overlap = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => [...a].some((each) => b.has(each));
 const differ = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => a.size > 0 && b.size > 0 && !overlap(a, b);
 
-/** How well a part fits an edition; undefined if it is another album. */
-function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | undefined {
+interface Comparison {
+  readonly agreeing: number;
+  readonly contradicting: number;
+}
+
+/** Counts the positions at which both have the same song, and those at which they have different ones. */
+export function comparePositions<T extends Row>(
+  part: Edition<T>,
+  edition: Edition<T>,
+  fit: (a: T, b: T) => boolean = fitSamePosition,
+): Comparison {
   let agreeing = 0;
   let contradicting = 0;
   for (const [place, songs] of part.positions) {
     const there = edition.positions.get(place);
-    if (there?.some((one) => songs.some((song) => fitSamePosition(one, song)))) agreeing += 1;
+    if (there?.some((one) => songs.some((song) => fit(one, song)))) agreeing += 1;
     else if (there) contradicting += 1;
   }
+  return { agreeing, contradicting };
+}
 
-  if (differ(part.releaseGroups, edition.releaseGroups) || part.isOtherPerformanceThan(edition)) return undefined;
-  const areOtherReleases =
-    differ(part.releases, edition.releases) && !overlap(part.releaseGroups, edition.releaseGroups);
-  if (areOtherReleases && agreeing === 0 && (contradicting > 0 || differ(part.years, edition.years))) return undefined;
-  const shorter = Math.min(part.positions.size, edition.positions.size);
-  if (contradicting >= CONTRADICTIONS_MIN && contradicting > agreeing && 2 * contradicting >= shorter) return undefined;
+function areOtherAlbums<T extends Row>(a: Edition<T>, b: Edition<T>, { agreeing, contradicting }: Comparison): boolean {
+  if (differ(a.releaseGroups, b.releaseGroups)) return true;
+  const areOtherReleases = differ(a.releases, b.releases) && !overlap(a.releaseGroups, b.releaseGroups);
+  if (areOtherReleases && agreeing === 0 && (contradicting > 0 || differ(a.years, b.years))) return true;
+  const shorter = Math.min(a.positions.size, b.positions.size);
+  return contradicting >= CONTRADICTIONS_MIN && contradicting > agreeing && 2 * contradicting >= shorter;
+}
 
+/** Whether their tracks and MusicBrainz ids alone keep two albums apart, whatever their conductors, dates or versions.
+ *  Songs of one folder and year are never compared in this way. */
+export function haveOtherTrackLists(songs: readonly Row[], others: readonly Row[]): boolean {
+  const a = new Edition().add(songs);
+  const b = new Edition().add(others);
+  if (overlap(a.folders, b.folders) && overlap(a.marks, b.marks)) return false;
+
+  const fit = (one: Row, other: Row): boolean => haveSameId(one, other) || haveSameTitleAndLength(one, other);
+  return areOtherAlbums(a, b, comparePositions(a, b, fit));
+}
+
+/** How well a part fits an edition; undefined if it is another album. */
+function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | undefined {
+  const comparison = comparePositions(part, edition);
+  if (areOtherAlbums(part, edition, comparison) || part.isOtherPerformanceThan(edition)) return undefined;
+
+  const { agreeing, contradicting } = comparison;
   const clues = [
     overlap(part.releases, edition.releases),
     overlap(part.years, edition.years),

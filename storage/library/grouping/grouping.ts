@@ -65,7 +65,11 @@ export class Grouping {
       const songs = this.#table.having('albumKey', key);
       const base = albumIdOfKey(this.#table.columns.texts.at(key));
       for (const album of albumsAmong(songs, base)) {
-        for (const song of album.songs) this.#table.update(song, 'namedByTitle', Number(album.isNamedByTitle));
+        const concertOf = this.#table.columns.texts.numberOf(album.concertOf ?? '');
+        for (const song of album.songs) {
+          this.#table.update(song, 'namedByTitle', Number(album.isNamedByTitle));
+          this.#table.update(song, 'concertOf', concertOf);
+        }
         this.#groupTracks(album.songs, album.id);
       }
       yield songs.length;

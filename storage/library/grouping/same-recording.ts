@@ -73,6 +73,9 @@ export function areSameTrack(a: Row, b: Row): boolean {
   return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b) && !areOtherPerformances(a, b);
 }
 
+export const haveSameTitleAndLength = (a: Row, b: Row): boolean =>
+  a.titleHash === b.titleHash && lengthsAgree(a, b, LENGTH_TOLERANCE_MS);
+
 /** Whether two entries at the same position look like the same track list. This is weaker than `areSameTrack`. */
 export function fitSamePosition(a: Row, b: Row): boolean {
   // Guests are only compared with a deleted file, because joining two existing albums would change their ids.

@@ -10,7 +10,12 @@ const album = (id: string): Collection => ({ kind: 'album', id });
 t.test("a deleted album's pin only makes way for a pin that is accepted", async (t) => {
   const pins = new Set(['deleted', ...Array.from({ length: PINNED_COLLECTIONS_MAX - 1 }, (_, i) => `kept ${i}`)]);
   const song = { audio: 'song', sizeBytes: 100, is: () => false, holders: { owners: [], copiers: [] } };
-  const library = { recordings: { encodingsOf: (id: string) => [id] }, song: () => song, entry: () => song };
+  const library = {
+    recordings: { encodingsOf: (id: string) => [id] },
+    song: () => song,
+    entry: () => song,
+    albumsUnder: () => [],
+  };
   const offline = new Offline({
     tasks: testTasks(),
     store: {

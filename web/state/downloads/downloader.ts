@@ -15,7 +15,7 @@ import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { storeMissingChapters } from './chapters.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
-import { currentList, rememberListener } from './lists.ts';
+import { currentList, currentLists, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
 import { chosenCovers, storeChosenCovers } from './playlist-covers.ts';
@@ -210,17 +210,17 @@ export class Downloader {
     const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
       if (list.playlist && this.owner.outbox.isUnsaved(list.playlist.id)) continue;
-      const latest = await currentList(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
+      const latest = await currentLists(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
         error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
-          ? { ...list, isGone: true }
-          : list,
+          ? [{ ...list, isGone: true }]
+          : [list],
       );
-      if (JSON.stringify(latest) === JSON.stringify(list)) continue;
+      if (JSON.stringify(latest) === JSON.stringify([list])) continue;
 
       // The list must not be replaced with another network's, nor brought back if it was removed meanwhile.
       if (!(await isAtHome(this.owner))) return;
-      if (await store.get('list', list.href)) await store.set('list', latest.href, latest);
-      if (latest.href !== list.href) await store.delete('list', [list.href]);
+      if (await store.get('list', list.href)) for (const one of latest) await store.set('list', one.href, one);
+      if (latest.every(({ href }) => href !== list.href)) await store.delete('list', [list.href]);
     }
 
     await this.#listsChanged();

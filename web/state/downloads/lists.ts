@@ -21,6 +21,8 @@ interface Row {
 interface Page {
   readonly about: Pick<Download, 'name' | 'album' | 'playlist' | 'mix'>;
   readonly rows: readonly Row[];
+  /** The halves of an album that has been split since it was downloaded. */
+  readonly splitInto?: readonly string[] | undefined;
 }
 
 async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
@@ -41,8 +43,9 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
     const { stars } = await askComputer('GET /api/stars', { query: { profile: profile.peek(), offset, limit } });
     return { about: { name }, rows: stars };
   }
-  const { album, tracks } = await askComputer('GET /api/albums/:id', { params: { id } });
-  return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
+  const { album, tracks, splitInto } = await askComputer('GET /api/albums/:id', { params: { id } });
+  const rows = tracks.slice(offset, offset + limit).map((song) => ({ song }));
+  return { about: { name: album.name, album }, rows, splitInto };
 }
 
 /** The songs that a download had before its house was rebuilt from a backup, and that the house hasn't listed again. */
@@ -56,8 +59,8 @@ function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly 
 
 /** Fetches the list as it is now, without the songs that the listener has hidden or turned off. A stored song that has
  *  left the library stays while the list names it, because this may be its last copy. */
-export async function currentList(download: Download, hidden: HiddenJson): Promise<Download> {
-  const first = await pageOf(download, 0);
+export async function currentList(download: Download, hidden: HiddenJson, firstPage?: Page): Promise<Download> {
+  const first = firstPage ?? (await pageOf(download, 0));
   const pages = [first];
   while (pages.at(-1)?.rows.length === limit) pages.push(await pageOf(download, pages.length * limit));
 
@@ -85,6 +88,25 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
     songs: allowed.filter((song) => song !== null),
     items: rows.flatMap(({ item }, i) => (allowed[i] && item) ?? []),
   };
+}
+
+/** Like `currentList`, but an album that was split becomes a download for each half, except for those that were added
+ *  to the library after the download's last refresh. */
+export async function currentLists(download: Download, hidden: HiddenJson): Promise<Download[]> {
+  const first = await pageOf(download, 0);
+  const [openedId, ...otherIds] = first.splitInto ?? [];
+  if (!openedId) return [await currentList(download, hidden, first)];
+
+  const storedIds = new Set(download.songs.map(({ id }) => id));
+  const wasInDownload = ({ songs, album }: Download): boolean =>
+    songs.some((song) => isAmong(song, storedIds)) ||
+    (album?.addedAtMs ?? 0) <= (download.album?.addedAtMs ?? Infinity);
+  const halves = otherIds.map((id) => currentList({ href: `/albums/${id}`, name: download.name, songs: [] }, hidden));
+  const others = (await Promise.all(halves)).filter(wasInDownload);
+
+  const moved = new Set(others.flatMap(({ songs }) => songs.map(({ id }) => id)));
+  const songs = download.songs.filter((song) => !isAmong(song, moved));
+  return [await currentList({ ...download, href: `/albums/${openedId}`, songs }, hidden, first), ...others];
 }
 
 /** Stores the listener's likes, playlists and settings. Where an optional request fails, the stored answer stays.

@@ -219,8 +219,14 @@ export function Artist() {
       {series.map((group) => (
         <ByYear key={group[0]?.id} artist={artist} albums={group} title={group[0]?.series?.name ?? ''} isSeries />
       ))}
+      {/* The key starts the row afresh when its order turns round, or it would scroll after its first book. */}
       {longer.length > 0 && (
-        <ByYear artist={artist} albums={longer} title={isAuthor ? booksTitle : common.albumsPage} />
+        <ByYear
+          key={String(isAuthor)}
+          artist={artist}
+          albums={longer}
+          title={isAuthor ? booksTitle : common.albumsPage}
+        />
       )}
       {singles.length > 0 && <ByYear artist={artist} albums={singles} title={words.singles} />}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}

@@ -11,6 +11,8 @@ import { type ByteSource, FileSource } from './byte-source.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
+import { dividesFiles } from './cue/sheet.ts';
+import { namedBySheet } from './cue/untagged-songs.ts';
 import { describeFile } from './describe-file.ts';
 import type { ArtistFile, GuestFiles } from './folders/artist-files.ts';
 import type { Problem } from './folders/folder.ts';
@@ -98,14 +100,16 @@ interface DescribedFile {
 }
 
 interface FoundCue {
+  /** The whole file, with the names that a sheet gives it if it is untagged. */
+  readonly song: FileDescription;
   readonly cue: CueTracks | undefined;
-  /** The sheet beside the file, if it has given the tracks and is small enough to store. */
+  /** The sheet beside the file, if it has given tracks or names and is small enough to store. */
   readonly sheetPath: string | undefined;
   readonly hasUnreadSheets: boolean;
   readonly hasLegacySheets: boolean;
 }
 
-/** Splits a file into tracks by a cue sheet beside it or inside it. */
+/** Splits a file into tracks by a cue sheet beside it or inside it, or names an untagged track after its sheet. */
 async function findCue({ path, audio, description }: DescribedFile, options: ScanOptions): Promise<FoundCue> {
   const { source, layout } = audio.file;
   const sheets = await (options.sheets ?? new SheetReader()).read(dirname(path), options);
@@ -118,10 +122,16 @@ async function findCue({ path, audio, description }: DescribedFile, options: Sca
     ],
   });
 
-  const sheet = cue?.tracks.length ? sheets.matches.get(basename(path))?.[0] : undefined;
+  const matches = sheets.matches.get(basename(path)) ?? [];
+  const naming = cue?.tracks.length ? undefined : matches.find(({ sheet }) => !dividesFiles(sheet));
+  const song = namedBySheet(description, naming?.file.tracks[0]);
+
+  const dividing = cue?.tracks.length ? matches.find(({ sheet }) => dividesFiles(sheet)) : undefined;
+  const sheet = song === description ? dividing : naming;
   const sheetBytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
   return {
-    cue: cue && { ...cue, ...(sheetBytes && { sheetBytes }) },
+    song,
+    cue: sheetBytes ? { tracks: [], problems: [], ...cue, sheetBytes } : cue,
     sheetPath: sheetBytes && sheet.path,
     hasUnreadSheets: !sheets.isComplete,
     hasLegacySheets: sheets.hasLegacyText === true,
@@ -182,8 +192,8 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const description = describeFile(audio, { path, name, rootName, stats, hashes, covers, lyricsFile });
 
   const described = { path, name, audio, description };
-  const { cue, sheetPath, hasUnreadSheets, hasLegacySheets } = await findCue(described, options);
-  const portraits = await findPortraits(described, cue, options, refused);
+  const { song, cue, sheetPath, hasUnreadSheets, hasLegacySheets } = await findCue(described, options);
+  const portraits = await findPortraits({ ...described, description: song }, cue, options, refused);
 
   const sidecars = sidecarsOf(path, {
     cover: covers.file?.path,
@@ -202,7 +212,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
     inode: stats.ino,
     ...(hashes.audioHash && { audioHash: hashes.audioHash }),
     ...(blankFrame && { blankFrame }),
-    description: portraits.addTo(description),
+    description: portraits.addTo(song),
     sidecars,
     ...(cue && { cue: { ...cue, tracks: cue.tracks.map(portraits.addTo) } }),
     ...(guestFiles && { guestStamp: guestFiles.stamp }),

@@ -36,7 +36,7 @@ function sidecarNamesOf({ path, description, sidecars = {}, cue, sheetStamp }: K
     content === '' ? null : { path: found && below(root, join(dirname(path), found)), content };
   // `sheetStamp` is missing if the folder has no cue sheets. Any cue tracks then come from a sheet inside the audio
   // file.
-  const hasSheet = sheetStamp !== undefined && Boolean(cue?.tracks.length);
+  const hasSheet = sheetStamp !== undefined && Boolean(cue?.tracks.length || cue?.sheetBytes);
   return {
     cover: named(sidecars.cover, ids.cover),
     artistPicture: named(sidecars.artistPicture, ids.artistPicture),

@@ -6,7 +6,8 @@ import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
 import type { CodePage } from '../../../lib/text/code-pages.ts';
-import { AudioNames, readSheet, withoutFolders } from '../../../storage/scanner/cue/folder-sheets.ts';
+import { readSheet } from '../../../storage/scanner/cue/folder-sheets.ts';
+import { FolderAudio } from '../../../storage/scanner/cue/sheet-audio.ts';
 import { LYRICS } from '../../../storage/scanner/folders/folder.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
 import { unsupportedFormatOf } from '../../../storage/scanner/formats/unsupported.ts';
@@ -54,13 +55,19 @@ async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePag
   return isAudio ? { ...file, kind: 'song', refusal: 'bad-audio' } : { ...file, kind: 'other', refusal: 'not-music' };
 }
 
-async function songsOfSheet(sheet: Examined, all: readonly Song[], tagEncoding: CodePage | undefined): Promise<Song[]> {
-  const beside = all.filter((song) => folderOf(song) === folderOf(sheet));
-  const names = new AudioNames(beside.map(({ path }) => posix.basename(path)));
-  const { files = [] } = (await readSheet(sheet.staged, tagEncoding).catch(() => undefined)) ?? {};
-  // A sheet for a single file may not give its current name, so the song that is named like the sheet is tried next.
-  const namesakes = files.length === 1 ? names.find(posix.parse(sheet.path).name) : undefined;
-  const found = new Set(files.flatMap(({ name }) => names.find(withoutFolders(name)) ?? namesakes ?? []));
+async function songsOfSheet(
+  sheet: Examined,
+  all: readonly Examined[],
+  tagEncoding: CodePage | undefined,
+): Promise<Song[]> {
+  const parsed = await readSheet(sheet.staged, tagEncoding).catch(() => undefined);
+  if (parsed === undefined) return [];
+
+  const inFolder = all.filter((file) => folderOf(file) === folderOf(sheet));
+  const beside = inFolder.filter(isSong);
+  const songNames = beside.map(({ path }) => posix.basename(path));
+  const audio = new FolderAudio(songNames, inFolder.filter(({ kind }) => kind === 'cue').length);
+  const found = new Set(audio.of(parsed, posix.basename(sheet.path)).flatMap(({ names }) => names));
   return beside.filter(({ path }) => found.has(posix.basename(path)));
 }
 
@@ -80,8 +87,7 @@ export async function examine(
     await pool.close();
   }
 
-  const songs = examined.filter(isSong);
   for (const [i, file] of examined.entries())
-    if (file.kind === 'cue') examined[i] = { ...file, songs: await songsOfSheet(file, songs, tagEncoding) };
+    if (file.kind === 'cue') examined[i] = { ...file, songs: await songsOfSheet(file, examined, tagEncoding) };
   return examined;
 }

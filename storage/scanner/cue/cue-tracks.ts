@@ -1,12 +1,14 @@
 // Chooses the cue sheet that divides an audio file, and explains why any other could not be used.
 import { basename } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
+import { plainName } from '../../../lib/music/names.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { Problem } from '../folders/folder.ts';
-import { describeTracks, framesToMs, titleOf } from './describe-tracks.ts';
-import { type FolderSheets, type SheetMatch, unusableSheet } from './folder-sheets.ts';
+import { describeTracks, framesToMs, tagsInSheet, titleOf } from './describe-tracks.ts';
+import { type FolderSheets, missingAudio, type SheetMatch, unusableSheet } from './folder-sheets.ts';
 import { type CueFile, type CueSheet, dividesFiles } from './sheet.ts';
+import { namedBySheet } from './untagged-songs.ts';
 
 /** What cue sheets say about one audio file. */
 export interface CueTracks {
@@ -31,6 +33,13 @@ function misfit({ tracks }: CueFile, { durationMs }: FileDescription, name: stri
   return late && `track ${late.number} starts after the end of "${name}"`;
 }
 
+/** Whether a sheet and the tags name albums that have nothing to do with each other. */
+function namesOtherAlbum({ tracks: [first] }: CueFile, { tags, details }: FileDescription): boolean {
+  const inSheet = plainName(first ? tagsInSheet(first).album : '');
+  const tagged = details.guessed.includes('album') ? '' : plainName(tags.album);
+  return !inSheet.includes(tagged) && !tagged.includes(inSheet);
+}
+
 /**
  * A sheet with titles beats one without. Otherwise a sheet beside the file wins, because it is the easiest to edit.
  * @returns undefined if no sheet concerns the file
@@ -40,8 +49,11 @@ export function findCueTracks(path: string, whole: FileDescription, sources: She
   const problems = [...sources.beside.problems];
   const usable: SheetMatch[] = [];
   for (const match of sources.beside.matches.get(basename(path)) ?? []) {
+    if (!dividesFiles(match.sheet)) continue;
     const why = misfit(match.file, whole, name);
-    if (why === undefined) usable.push(match);
+    if (match.isPresumed && (why || namesOtherAlbum(match.file, whole)))
+      problems.push(missingAudio(match.path, match.file));
+    else if (why === undefined) usable.push(match);
     else problems.push(unusableSheet(match.path, why));
   }
 
@@ -64,12 +76,18 @@ export function findCueTracks(path: string, whole: FileDescription, sources: She
     }
   }
 
-  const best = usable.find(({ file }) => file.tracks.some((track) => titleOf(track) !== '')) ?? usable[0];
+  const presumed = usable.find(({ isPresumed }) => isPresumed);
+  const certain = usable.filter((match) => match !== presumed);
+  const best = certain.find(({ file }) => file.tracks.some((track) => titleOf(track) !== '')) ?? certain[0] ?? presumed;
   if (best === undefined) return problems.length > 0 ? { tracks: [], problems } : undefined;
   const [skipped] = best.sheet.skipped;
   if (skipped !== undefined) {
     const reason = `gives no start time for cue track ${skipped}, so that track is not listed separately`;
     problems.push({ path: best.path, reason });
   }
-  return { tracks: describeTracks(best, whole, name), problems };
+
+  // A sheet that may belong to another file doesn't overrule an embedded one, but it supplies missing titles.
+  const tracks = describeTracks(best, whole, name);
+  const titled = presumed?.file.tracks.length === tracks.length ? presumed.file.tracks : [];
+  return { tracks: tracks.map((track, i) => namedBySheet(track, titled[i])), problems };
 }

@@ -53,6 +53,21 @@ function gainIn(fields: CueFields, scope: 'TRACK' | 'ALBUM'): Loudness | null {
   return loudness(read('GAIN'), read('PEAK'));
 }
 
+/** The tags that the sheet itself gives a track. Those that it lacks are empty or 0. */
+export function tagsInSheet(track: CueTrack): Omit<Tags, 'genre'> {
+  const { fields, album } = track;
+  const performer = textIn(album['PERFORMER'], isUnknownArtist);
+  return {
+    title: titleOf(track),
+    artist: textIn(fields['PERFORMER'], isUnknownArtist) || performer,
+    album: textIn(album['TITLE'], isUnknownAlbum),
+    albumArtist: performer,
+    track: track.number,
+    disc: numberIn(album['DISCNUMBER'] ?? album['DISC'], 999),
+    year: numberIn(/\d{4}/.exec(album['DATE'] ?? fields['DATE'] ?? '')?.[0], 9_999),
+  };
+}
+
 function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { tags: Tags; guessed: Guessable[] } {
   const { fields, album } = track;
   const { tags: file, details } = whole;
@@ -60,15 +75,14 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
     details.guessed.includes(field) ? '' : file[field];
   const number = (field: 'disc' | 'year'): number => (details.guessed.includes(field) ? 0 : file[field]);
 
-  const performer = textIn(album['PERFORMER'], isUnknownArtist);
+  const sheet = tagsInSheet(track);
   const stated = {
-    title: titleOf(track),
-    artist: textIn(fields['PERFORMER'], isUnknownArtist) || performer || text('artist') || text('albumArtist'),
-    album: textIn(album['TITLE'], isUnknownAlbum) || text('album'),
-    albumArtist: performer || text('albumArtist') || text('artist'),
-    track: track.number,
-    disc: numberIn(album['DISCNUMBER'], 999) || number('disc'),
-    year: numberIn(/\d{4}/.exec(album['DATE'] ?? fields['DATE'] ?? '')?.[0], 9_999) || number('year'),
+    ...sheet,
+    artist: sheet.artist || text('artist') || text('albumArtist'),
+    album: sheet.album || text('album'),
+    albumArtist: sheet.albumArtist || text('albumArtist') || text('artist'),
+    disc: sheet.disc || number('disc'),
+    year: sheet.year || number('year'),
   };
 
   const genre = genresOf([(fields['GENRE'] ?? album['GENRE'])?.normalize('NFC')]);

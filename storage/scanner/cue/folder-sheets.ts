@@ -2,7 +2,7 @@
 import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
-import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/system/path-bytes.ts';
+import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import type { CodePage } from '../../../lib/text/code-pages.ts';
 import { type DecodeHints, type EarlierReading, readText } from '../../../lib/text/decode.ts';
 import { isUnicode } from '../../../lib/text/unicode.ts';
@@ -11,6 +11,7 @@ import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { cleanText } from '../tags/clean-text.ts';
 import { type CueFile, type CueSheet, dividesFiles, parseCueSheet } from './sheet.ts';
+import { FolderAudio, withoutFolders } from './sheet-audio.ts';
 import { isSheetName, NO_SHEETS } from './sheet-stamp.ts';
 
 /** The part of a sheet that refers to one audio file. */
@@ -19,6 +20,8 @@ export interface SheetMatch {
   readonly path: string;
   readonly sheet: CueSheet;
   readonly file: CueFile;
+  /** See `SheetAudio.isPresumed`. */
+  readonly isPresumed?: boolean;
 }
 
 export interface FolderSheets {
@@ -38,32 +41,13 @@ export const unusableSheet = (path: string, why: string): Problem => ({
   reason: `is a cue sheet that cannot be used: ${why}`,
 });
 
-const fold = (name: string): string => displayPath(name).normalize('NFC').toLowerCase();
-const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
-export const withoutFolders = (name: string): string => name.split(/[\\/]/).at(-1) ?? '';
-
-/** Looks up audio files by name, ignoring letter case and Unicode normalisation. */
-export class AudioNames {
-  readonly #byName = new Map<string, string[]>();
-  readonly #byStem = new Map<string, string[]>();
-
-  constructor(names: readonly string[]) {
-    for (const name of names) {
-      const key = fold(name);
-      this.#byName.set(key, [...(this.#byName.get(key) ?? []), name]);
-      this.#byStem.set(stemOf(key), [...(this.#byStem.get(stemOf(key)) ?? []), name]);
-    }
-  }
-
-  /** Falls back on other extensions, because a ripped WAV is usually compressed after its sheet was written. */
-  find(name: string): readonly string[] | undefined {
-    const key = fold(name);
-    const named = this.#byName.get(key);
-    if (named) return named.includes(name) ? [name] : named;
-    const hasExtension = isAudioExtension(extname(key).slice(1));
-    return this.#byStem.get(key) ?? (hasExtension ? this.#byStem.get(stemOf(key)) : undefined);
-  }
+export function missingAudio(path: string, file: CueFile): Problem {
+  const written = cleanText(withoutFolders(file.name));
+  const what = written === '' ? 'names no audio file' : `refers to "${written}", which is not in its folder`;
+  return { path, reason: `is a cue sheet that ${what}` };
 }
+
+const isAudioName = (name: string): boolean => isAudioExtension(extname(name).slice(1));
 
 async function sheetBytesOf(path: string): Promise<Buffer | undefined> {
   const stats = await stat(pathOnDisk(path));
@@ -81,7 +65,9 @@ async function readFolder(folder: string, hints: DecodeHints): Promise<FolderShe
   const entries = await readdir(pathOnDisk(folder), { encoding: 'buffer' }).catch(() => undefined);
   if (entries === undefined) return { ...NONE, isComplete: false };
   const names = entries.map((entry) => pathFromBytes(entry)).sort();
-  const audio = new AudioNames(names.filter((name) => isAudioExtension(extname(name).slice(1))));
+  const sheetNames = names.filter(isSheetName);
+  const audio = new FolderAudio(names.filter(isAudioName), sheetNames.length);
+
   const matches = new Map<string, SheetMatch[]>();
   const problems: Problem[] = [];
   let isComplete = true;
@@ -94,27 +80,22 @@ async function readFolder(folder: string, hints: DecodeHints): Promise<FolderShe
   };
 
   const match = (path: string, sheet: CueSheet): void => {
-    const namesakes = audio.find(stemOf(basename(path)));
-    // A sheet for a single file (a CD image) falls back on the audio file that has the sheet's own name.
-    const isImage = sheet.files.length === 1;
-    const missing: string[] = [];
-    for (const file of sheet.files) {
-      const written = withoutFolders(file.name);
-      const found = audio.find(written) ?? (isImage ? namesakes : undefined);
-      if (found === undefined) missing.push(cleanText(written));
-      for (const name of dividesFiles(sheet) ? (found ?? []) : []) {
+    const namesakes = audio.namesakesOf(basename(path));
+    const found = audio.of(sheet, basename(path));
+    for (const { file, names: audioNames, isPresumed } of found) {
+      for (const name of audioNames) {
         const others = matches.get(name) ?? [];
-        const own = { path, sheet, file };
+        const own = { path, sheet, file, isPresumed };
         matches.set(name, namesakes?.includes(name) ? [own, ...others] : [...others, own]);
       }
     }
-    // The files of an album that is already split are often renamed, and nothing depends on their sheet.
-    if (missing.length === 0 || !(isImage || dividesFiles(sheet))) return;
-    const what = missing[0] === '' ? 'names no audio file' : `refers to "${missing[0]}", which is not in its folder`;
-    problems.push({ path, reason: `is a cue sheet that ${what}` });
+
+    // The files of an album that is already split are often renamed, and they play without their sheet.
+    const missing = found.find((each) => each.names.length === 0);
+    if (missing && (found.length === 1 || dividesFiles(sheet))) problems.push(missingAudio(path, missing.file));
   };
 
-  for (const [i, name] of names.filter(isSheetName).entries()) {
+  for (const [i, name] of sheetNames.entries()) {
     const path = join(folder, name);
     if (i === CUE_SHEETS_PER_FOLDER_MAX) {
       problems.push(unusableSheet(path, `only the first ${CUE_SHEETS_PER_FOLDER_MAX} sheets in a folder are read`));

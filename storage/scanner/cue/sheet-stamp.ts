@@ -3,8 +3,10 @@ import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { join } from 'node:path';
 
-/** Hidden files don't count, but a name that starts with several dots, such as "...And More.cue", isn't hidden. */
-export const isSheetName = (name: string): boolean => /\.cue$/i.test(name) && !/^\.(?!\.)/.test(name);
+/** A name that starts with several dots, such as "...And More.cue", isn't hidden. */
+export const isHiddenName = (name: string): boolean => /^\.(?!\.)/.test(name);
+
+export const isSheetName = (name: string): boolean => /\.cue$/i.test(name) && !isHiddenName(name);
 
 /** The stamp of a folder without sheets. */
 export const NO_SHEETS = 0;

@@ -31,7 +31,9 @@ export interface CueSheet {
 
 interface Position {
   readonly file: { readonly name: string };
-  readonly frames: number;
+  readonly seconds: number;
+  /** The last number of the time as written, which counts frames or hundredths of a second. */
+  readonly fraction: number;
 }
 
 interface Entry {
@@ -44,7 +46,7 @@ interface Entry {
   start?: Position;
 }
 
-const TEXT_COMMANDS = /^(TITLE|PERFORMER|SONGWRITER|COMPOSER|ISRC|GENRE|DATE|DISCNUMBER|TOTALDISCS|REPLAYGAIN_\w+)$/;
+const TEXT_COMMANDS = /^(TITLE|PERFORMER|SONGWRITER|COMPOSER|ISRC|GENRE|DATE|DISC(NUMBER)?|TOTALDISCS|REPLAYGAIN_\w+)$/;
 const FILE_TYPE = /\s(WAVE?|MP3|AIFF|FLAC|APE|BINARY|MOTOROLA)$/i;
 
 const broken = (reason: string): PeerError => new PeerError('BAD_FILE', reason);
@@ -62,13 +64,19 @@ function splitCommand(line: string): readonly [command: string, rest: string] {
   return [word.toUpperCase(), line.slice(word.length).trim()];
 }
 
-function parseIndex(text: string, line: number): { readonly index: number; readonly frames: number } {
-  const [, index, minutes, seconds, frames = 0] = /^(\d+)\s+(\d{1,5}):(\d\d?)(?::(\d\d?))?$/.exec(text) ?? [];
-  if (index === undefined || Number(seconds) >= 60 || Number(frames) >= CUE_FRAMES_PER_SECOND) {
-    throw broken(`line ${line} has an invalid time (expected minutes:seconds:frames, with frames from 00 to 74)`);
+function parseIndex(text: string, line: number): Omit<Position, 'file'> & { readonly index: number } {
+  const [, index, minutes, seconds, fraction = 0] = /^(\d+)\s+(\d{1,5}):(\d\d?)(?::(\d\d?))?$/.exec(text) ?? [];
+  if (index === undefined || Number(seconds) >= 60) {
+    throw broken(`line ${line} has an invalid time (expected minutes:seconds:frames, such as 03:25:40)`);
   }
-  const wholeSeconds = Number(minutes) * 60 + Number(seconds);
-  return { index: Number(index), frames: wholeSeconds * CUE_FRAMES_PER_SECOND + Number(frames) };
+  return { index: Number(index), seconds: Number(minutes) * 60 + Number(seconds), fraction: Number(fraction) };
+}
+
+/** Audiobook tools write hundredths of a second instead of frames. One number that is too high for a frame shows that
+ *  the whole sheet does. */
+function fractionsPerSecondIn(entries: readonly Entry[]): number {
+  const fractions = entries.flatMap(({ pause, start }) => [pause?.fraction ?? 0, start?.fraction ?? 0]);
+  return fractions.some((fraction) => fraction >= CUE_FRAMES_PER_SECOND) ? 100 : CUE_FRAMES_PER_SECOND;
 }
 
 function readEntries(text: string): Entry[] {
@@ -92,11 +100,11 @@ function readEntries(text: string): Entry[] {
       entry = { number: Number(number), isAudio: type.toUpperCase() === 'AUDIO', fields: {}, album };
       entries.push(entry);
     } else if (command === 'INDEX' && entry) {
-      const { index, frames } = parseIndex(rest, i + 1);
-      if (index === 0) entry.pause = { file, frames };
+      const { index, ...time } = parseIndex(rest, i + 1);
+      if (index === 0) entry.pause = { file, ...time };
       if (index !== 1) continue;
       if (entry.start) throw broken(`line ${i + 1} gives track ${entry.number} a second start time`);
-      entry.start = { file, frames };
+      entry.start = { file, ...time };
     } else {
       const [name, value] = command === 'REM' ? splitCommand(rest) : [command, rest];
       const isRemark = command === 'REM' && (name === 'TITLE' || name === 'PERFORMER');
@@ -113,6 +121,7 @@ function readEntries(text: string): Entry[] {
 export function parseCueSheet(text: string): CueSheet {
   const entries = readEntries(text);
   const isNumberedInOrder = entries.every(({ number }, i) => number > (entries[i - 1]?.number ?? -1));
+  const fractionsPerSecond = fractionsPerSecondIn(entries);
 
   const files = new Map<Position['file'], CueFile & { readonly tracks: CueTrack[] }>();
   const skipped: number[] = [];
@@ -128,11 +137,12 @@ export function parseCueSheet(text: string): CueSheet {
     files.set(start.file, file);
     if (!isAudio) continue;
 
+    const startFrames = Math.round((start.seconds + start.fraction / fractionsPerSecond) * CUE_FRAMES_PER_SECOND);
     const previous = file.tracks.at(-1);
-    if (previous && start.frames <= previous.startFrames) {
+    if (previous && startFrames <= previous.startFrames) {
       throw broken(`track ${number} does not start after track ${previous.number}`);
     }
-    file.tracks.push({ number, startFrames: start.frames, fields, album });
+    file.tracks.push({ number, startFrames, fields, album });
   }
 
   const withAudio = [...files.values()].filter(({ tracks }) => tracks.length > 0);

@@ -165,8 +165,9 @@ function trackOfFile({ song, tags }: FileDescription, library: Library): SongId 
 async function filesBySheet(files: KnownSongsOptions['files']): Promise<ReadonlyMap<string, readonly string[]>> {
   const bySheet = new Map<string, string[]>();
   for (const path of await files.pathsWithCue()) {
-    const name = (await files.get(path))?.sidecars?.sheet;
-    if (name === undefined) continue;
+    const { sidecars, cue } = (await files.get(path)) ?? {};
+    const name = sidecars?.sheet;
+    if (name === undefined || !cue?.tracks.length) continue;
     const sheet = join(dirname(path), name);
     bySheet.set(sheet, [...(bySheet.get(sheet) ?? []), path]);
   }

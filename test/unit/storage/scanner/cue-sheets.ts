@@ -169,6 +169,59 @@ t.test('an album that is already split gets no tracks and no complaints', async 
   t.same([titles, problems], [[], []], "nor does a track that inherited the image's embedded sheet");
 });
 
+t.test('one number that is too high for a frame makes the whole sheet count hundredths of a second', async (t) => {
+  const startsWith = async (last: string): Promise<unknown> => {
+    const tracks = ['0:0:00', '0:1:40', last].map((time, i) => cueTrack(i + 1, 'A', `01 ${time}`));
+    const { ranges } = await scan(t, { 'Image.cue': lines('FILE "Image.flac" WAVE', ...tracks) });
+    return ranges.map(([start]) => start);
+  };
+  t.same(await startsWith('0:2:81'), [0, 105, 211]);
+  t.same(await startsWith('0:2:74'), [0, 115, 224]);
+});
+
+t.test("a folder's only sheet divides its only audio file, unless something speaks against that", async (t) => {
+  const only = { 'Old Name.cue': cueSheet('Old Name.wav', ['A', 'B']) };
+  const found = await scan(t, { ...only, '._Image.flac': 'left by a Mac' });
+  t.same([found.titles, found.problems], [['A', 'B'], []]);
+  t.same((await scan(t, { ...only, 'Image.flac': image({ album: 'Harbour (Remastered)' }) })).titles, ['A', 'B']);
+
+  const doubts = {
+    'another audio file': { 'Other.flac': IMAGE },
+    'another sheet': { 'Other.cue': cueSheet('Other.wav', ['C', 'D']) },
+    'tags of another album': { 'Image.flac': image({ album: 'Meadow' }) },
+  };
+  for (const [doubt, files] of Object.entries(doubts)) {
+    const { titles, problems } = await scan(t, { ...only, ...files });
+    t.same(titles, [], doubt);
+    t.match(problems[0], /refers to "Old Name.wav", which is not in its folder/);
+  }
+
+  const embedded = image({ comments: [['CUESHEET', cueSheet('Any.wav', ['Tag 1', 'Tag 2'])]] });
+  t.same((await scan(t, { ...only, 'Image.flac': embedded })).titles, ['Tag 1', 'Tag 2']);
+  const { tracks } = await scan(t, { ...only, 'Image.flac': withCueBlock(IMAGE, [[0], [88_200]]) });
+  t.match(tracks[1], { tags: { title: 'B' }, excerpt: { startFrames: 150 } }, 'it names the tracks of a cue block');
+  t.ok(tracks[1]?.details.guessed.includes('title'));
+});
+
+t.test('a sheet names an untagged track, as a guess, and never overrules a tag', async (t) => {
+  const sheet = lines(
+    ['REM DATE 1998', 'PERFORMER "Nora Feld"', 'TITLE "Harbour"'],
+    ['FILE "First.wav" WAVE', ...cueTrack(1, 'Gull', '01 00:00:00')],
+    ['FILE "Image.wav" WAVE', ...cueTrack(2, 'Tern', '01 00:00:00'), 'PERFORMER "Nora Feld feat. Bo Tamm"'],
+  );
+  const named = (tags: FixtureTags): Promise<Result> => scan(t, { 'Rip.cue': sheet, 'Image.flac': image(tags) });
+
+  const { whole, tracks, problems } = await named({});
+  t.same([tracks, problems], [[], []]);
+  t.has(whole.tags, { title: 'Tern', album: 'Harbour', albumArtist: 'Nora Feld', track: 2, year: 1998 });
+  t.same(whole.details.artists, ['Nora Feld', 'Bo Tamm']);
+  t.same(whole.details.guessed, ['title', 'artist', 'album', 'albumArtist', 'track', 'year']);
+
+  const partly = await named({ title: 'Track 07', artist: 'Ivo', album: 'Boats', track: 7 });
+  t.has(partly.whole.tags, { title: 'Tern', artist: 'Ivo', album: 'Boats', albumArtist: '', track: 7 });
+  t.has((await named({ title: 'Own' })).whole.tags, { title: 'Own', album: '', year: 0 });
+});
+
 t.test('a sheet can divide several files', async (t) => {
   const sheet = lines(
     ['FILE "A.wav" WAVE', 'TITLE "Harbour"'],
@@ -279,7 +332,7 @@ t.test("tags come from the sheet, then from the file, without the file's per-tra
     albumLoudness: { gainDb: -7.5 },
   });
 
-  const [untagged] = (await scan(t, { 'Image.cue': bare }, 'Ivo Stern - Boats.flac')).tracks;
+  const [untagged] = (await scan(t, { 'Image.cue': bare, 'Image.flac': IMAGE }, 'Ivo Stern - Boats.flac')).tracks;
   t.equal(untagged, undefined, 'an unrelated file is not divided');
   const [named] = (await scan(t, { 'Ivo Stern - Boats.cue': bare }, 'Ivo Stern - Boats.flac')).tracks;
   t.match(named?.tags, { artist: 'Ivo Stern', album: 'Boats' });
@@ -314,13 +367,13 @@ t.test('a broken sheet is reported with its reason, and the file stays one song'
     ['', /it has no audio tracks/],
     [IMAGE.subarray(0, 5_000), /it has no audio tracks/],
     [good.replace('00:01:00', '00:xx:00'), /line 10 has an invalid time/],
-    [good.replace('00:01:00', '00:01:75'), /line 10 has an invalid time/],
+    [good.replace('00:01:00', '00:61:00'), /line 10 has an invalid time/],
     [good.replace('00:01:00', '00:00:00'), /track 2 does not start after track 1/],
     [good.replace('00:01:00', '00:04:00'), /track 2 starts after the end of "Image.flac"/],
     [good.replace('00:01:00', '120:00:00'), /track 2 starts after the end/],
     [good.replace('TRACK 02 AUDIO', ''), /line 10 gives track 1 a second start time/],
     [good.replace(/INDEX.*/g, ''), /its tracks have no start times/],
-    [good.replace('Image.wav', 'Missing.wav'), /refers to "Missing.wav", which is not in its folder/],
+    [cueSheet('Missing.wav', [...'ABCDEF']), /refers to "Missing.wav", which is not in its folder/],
     [good.padEnd(CUE_SHEET_BYTES_MAX + 1), /it is too large/],
     [good + 'TRACK 03 AUDIO\n'.repeat(CUE_TRACKS_MAX), /it has more than 500 tracks/],
   ];

@@ -50,6 +50,11 @@ function withoutLapsed({ replaced, ...fields }: Correction, files: readonly File
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !hasLapsed(field, replaced[field], files)));
 }
 
+/** Whether the album artist comes from a tag with an unusual name. Releases up to 0.9 didn't read those, so
+ *  an edit of the artist was also an edit of the album's, and album ids were made from the songs' artists. */
+const hasWeakAlbumArtist = ({ details: { guessed, compilation } }: FileDescription): boolean =>
+  guessed.includes('albumArtist') && !guessed.includes('album') && !compilation;
+
 /** A file's description with a correction applied. @param others the entry's further files */
 export function corrected(
   file: FileDescription,
@@ -76,9 +81,11 @@ export function corrected(
   tags.title = titleWithVersion(fields.title ?? titleWithoutSubtitle(file, tags.genre), labelOf(recording));
   // The album artist was the same as the song's artist, so it changes too.
   if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
+  else if (!album && fields.artist !== undefined && hasWeakAlbumArtist(file)) tags.albumArtist = '';
 
   const isMoved =
     tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
+  const inferred = hasWeakAlbumArtist(file) ? albumsOfTags({ ...tags, albumArtist: '' }) : [];
   return {
     ...file,
     recording,
@@ -88,7 +95,7 @@ export function corrected(
       ...(genre === undefined ? details : withBookDetails({ ...before, genre: tags.genre }, details)),
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
       ...(added !== undefined && { addedMs: Math.min(added, details.addedMs) }),
-      ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...details.formerAlbums] }),
+      ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...inferred, ...details.formerAlbums] }),
       ...(fields.artist !== undefined && {
         artists: [],
         albumArtists: [],

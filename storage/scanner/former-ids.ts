@@ -6,7 +6,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
 import { albumIdOf, artistIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
 
-type Described = Pick<FileDescription, 'tags' | 'details'>;
+type Described = Pick<FileDescription, 'tags' | 'details' | 'excerpt'>;
 
 /** The suffixes that release 0.2 removed from album and artist names to make their ids. These must never change. */
 const RELEASED_DISC = /(?<=.)(?:[\s,:-]+(?:cd|dis[ck])|\s*[([{](?:cd|dis[ck]|disque|disco)) ?#?\d{1,2}[)\]}]*$/i;
@@ -33,11 +33,18 @@ function artistsOf(file: Described): string[] {
   return names.filter((name) => name !== '').map((name) => digitsOf(artistIdOf(name)));
 }
 
-/** A song that had no album was among its artist's other songs, until this version found an album in its path. */
+/** A song that had no album was among its artist's other songs, until one was found in its path or a cue sheet. */
 const otherSongsOf = (before: Described, after: Described): string[] =>
-  before.tags.album === '' && after.details.guessed.includes('album')
+  before.tags.album === '' && (after.details.guessed.includes('album') || (after.excerpt && !before.excerpt))
     ? [digitsOf(otherSongsIdOf(artistIdOf(songArtistsOf(before)[0] as string)))]
     : [];
+
+/** A song without an album artist may have been on a compilation, if the album now turns out to be someone else's. */
+function compilersOf(before: Described, after: Described): string[] {
+  const { album, albumArtist } = before.tags;
+  const isGuest = after.tags.albumArtist !== '' && !songArtistsOf(after).includes(after.tags.albumArtist);
+  return album !== '' && albumArtist === '' && isGuest ? [digitsOf(artistIdOf(VARIOUS_ARTISTS))] : [];
+}
 
 const without = (ids: readonly string[], current: readonly string[]): string[] =>
   [...new Set(ids)].filter((id) => !current.includes(id));
@@ -52,8 +59,9 @@ export function formerIdsOf({
 }): Pick<FileDetails, 'formerAlbums' | 'formerArtists'> {
   const { formerAlbums, formerArtists } = before.details;
   const albums = [...albumsOf(before), ...otherSongsOf(before, after), ...formerAlbums];
+  const artists = [...artistsOf(before), ...compilersOf(before, after), ...formerArtists];
   return {
     formerAlbums: without(albums, albumsOf(after)).slice(0, FORMER_ALBUMS_MAX),
-    formerArtists: without([...artistsOf(before), ...formerArtists], artistsOf(after)).slice(0, TAG_VALUES_MAX),
+    formerArtists: without(artists, artistsOf(after)).slice(0, TAG_VALUES_MAX),
   };
 }

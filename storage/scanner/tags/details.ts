@@ -10,28 +10,21 @@ import type { ParsedTags } from './parse-tags.ts';
 import { isUnknownArtist } from './path-words.ts';
 import type { Silence } from './silence.ts';
 import { gainsOf } from './tag-gains.ts';
-import type { TagTexts } from './tags.ts';
+import { otherNamesOf, type TagTexts } from './tags.ts';
 import { sideOf } from './track-numbers.ts';
 
 const COMPOSER = tagNames('COMPOSER TCOM TCM ©wrt WM/Composer');
-
-const SORT_NAMES = {
-  titlesort: tagNames('TITLESORT TSOT TST XSOT sonm WM/TitleSortOrder SORT_NAME'),
-  artistsort: tagNames('ARTISTSORT TSOP TSP XSOP soar WM/ArtistSortOrder SORT_ARTIST'),
-  albumsort: tagNames('ALBUMSORT TSOA TSA XSOA soal WM/AlbumSortOrder SORT_ALBUM'),
-  albumartistsort: tagNames('ALBUMARTISTSORT TSO2 TS2 soaa WM/AlbumArtistSortOrder SORT_ALBUM_ARTIST'),
-};
 
 const CREDIT_NAMES = {
   artist: {
     frames: tagNames('TPE1 TP1'),
     list: tagNames('ARTISTS WM/ARTISTS DISCOGS_ARTISTS DISCOGS_ARTIST_NAME'),
-    sorts: [...tagNames('ARTISTSSORT'), ...SORT_NAMES.artistsort],
+    sorts: [...tagNames('ARTISTSSORT'), ...otherNamesOf('artistsort')],
   },
   albumartist: {
     frames: tagNames('TPE2 TP2'),
     list: tagNames('ALBUMARTISTS WM/AlbumArtists'),
-    sorts: [...tagNames('ALBUMARTISTSSORT'), ...SORT_NAMES.albumartistsort],
+    sorts: [...tagNames('ALBUMARTISTSSORT'), ...otherNamesOf('albumartistsort')],
   },
 };
 
@@ -118,7 +111,6 @@ export function detailsOf(
 
   const extended = extendedTagsOf(native);
   const side = sideOf(native);
-  const sortName = (field: keyof typeof SORT_NAMES): string => texts.first(field) || native.first(SORT_NAMES[field]);
 
   return {
     compilation: common.compilation === true,
@@ -143,10 +135,10 @@ export function detailsOf(
     composers: splitNames(native.find(COMPOSER)),
     musicBrainz,
     sort: {
-      title: sortName('titlesort'),
-      artist: sortName('artistsort'),
-      album: sortName('albumsort'),
-      albumArtist: sortName('albumartistsort'),
+      title: texts.first('titlesort'),
+      artist: texts.first('artistsort'),
+      album: texts.first('albumsort'),
+      albumArtist: texts.first('albumartistsort'),
     },
   };
 }

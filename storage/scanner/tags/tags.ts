@@ -9,7 +9,7 @@ import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumabl
 import { genreOfSigns, namesOfBook, withAudiobookGenre } from './audiobook-signs.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
-import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
+import { distinct, NativeTags, SLASHED, type TagNames, tagNames, WITHOUT_ENCODING } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
 import { isBy, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
 import { datesOf } from './tag-dates.ts';
@@ -25,18 +25,43 @@ export type DecodeLatin1 = (bytes: Uint8Array) => string;
 const textOf = (type: string, text: string, decode: DecodeLatin1): string =>
   WITHOUT_ENCODING.has(type) && /^[\u0000-\u00ff]*[\u0080-\u00ff][\u0000-\u00ff]*$/.test(text) ? decode(Buffer.from(text, 'latin1')) : text;
 
-/** What each kind of tag calls a field: ID3v2, Vorbis comments with APE and ID3v1, MP4, ASF, RIFF and AIFF. */
-const NATIVE_IDS = {
-  title: /^(TIT2|TT2|TITLE|©nam|INAM|TITL|NAME)$/i,
-  artist: /^(TPE1|TP1|ARTIST|©ART|Author|IART|AUTH)$/i,
-  album: /^(TALB|TAL|ALBUM|©alb|WM\/AlbumTitle|IPRD|IRPD)$/i,
-  albumartist: /^(TPE2|TP2|ALBUM ?ARTIST|aART|WM\/AlbumArtist)$/i,
-  titlesort: /^(TSOT|TST|TITLESORT|sonm|WM\/TitleSortOrder)$/i,
-  artistsort: /^(TSOP|TSP|ARTISTSORT|soar|WM\/ArtistSortOrder)$/i,
-  albumsort: /^(TSOA|TSA|ALBUMSORT|soal|WM\/AlbumSortOrder)$/i,
-  albumartistsort: /^(TSO2|TS2|ALBUMARTISTSORT|soaa|WM\/AlbumArtistSortOrder)$/i,
+/**
+ * The names of the main fields. `ids` are those that the parser knows: in ID3v2, Vorbis comments with APE and ID3v1, MP4, ASF, RIFF
+ * and AIFF. `others` count if a file has none of them, and may be free-form tags such as 'TXXX:ALBUM ARTIST'.
+ */
+const FIELDS = {
+  title: { ids: /^(TIT2|TT2|TITLE|©nam|INAM|TITL|NAME)$/i, others: [] },
+  artist: { ids: /^(TPE1|TP1|ARTIST|©ART|Author|IART|AUTH)$/i, others: [] },
+  album: { ids: /^(TALB|TAL|ALBUM|©alb|WM\/AlbumTitle|IPRD|IRPD)$/i, others: [] },
+  albumartist: {
+    ids: /^(TPE2|TP2|ALBUM ?ARTIST|aART|WM\/AlbumArtist)$/i,
+    others: tagNames('ALBUM_ARTIST WM/AlbumArtist QuodLibet::albumartist'),
+  },
+  titlesort: {
+    ids: /^(TSOT|TST|TITLESORT|sonm|WM\/TitleSortOrder)$/i,
+    others: tagNames('TITLESORT TSOT TST XSOT sonm WM/TitleSortOrder SORT_NAME'),
+  },
+  artistsort: {
+    ids: /^(TSOP|TSP|ARTISTSORT|soar|WM\/ArtistSortOrder)$/i,
+    others: tagNames('ARTISTSORT TSOP TSP XSOP soar WM/ArtistSortOrder SORT_ARTIST'),
+  },
+  albumsort: {
+    ids: /^(TSOA|TSA|ALBUMSORT|soal|WM\/AlbumSortOrder)$/i,
+    others: tagNames('ALBUMSORT TSOA TSA XSOA soal WM/AlbumSortOrder SORT_ALBUM'),
+  },
+  albumartistsort: {
+    ids: /^(TSO2|TS2|ALBUMARTISTSORT|soaa|WM\/AlbumArtistSortOrder)$/i,
+    others: tagNames('ALBUMARTISTSORT TSO2 TS2 soaa WM/AlbumArtistSortOrder SORT_ALBUM_ARTIST'),
+  },
 };
-type Field = keyof typeof NATIVE_IDS;
+type Field = keyof typeof FIELDS;
+
+export const otherNamesOf = (field: Field): TagNames => FIELDS[field].others;
+
+interface FieldTexts {
+  readonly texts: readonly string[];
+  readonly joint: string;
+}
 
 export class TagTexts {
   readonly native: NativeTags;
@@ -49,15 +74,22 @@ export class TagTexts {
     this.#decode = decode;
   }
 
-  /**
-   * All texts of a field, in the file's order. The parser keeps the last of repeated tags and its own join of names; what a person
-   * wrote first is what is meant.
-   */
-  all(field: Field): { readonly texts: readonly string[]; readonly joint: string } {
+  /** All texts of a field, in the file's order, under whichever name the file has it. */
+  all(field: Field): FieldTexts {
+    const usual = this.#underUsualName(field);
+    return usual.texts[0] ? usual : { texts: distinct(this.native.find(FIELDS[field].others).texts), joint: ', ' };
+  }
+
+  hasUsualName(field: Field): boolean {
+    return Boolean(this.#underUsualName(field).texts[0]);
+  }
+
+  /** The parser keeps the last of repeated tags and its own join of names; what a person wrote first is what is meant. */
+  #underUsualName(field: Field): FieldTexts {
     const value = this.#parsed.common[field];
     if (value === undefined) return { texts: [], joint: '' };
     for (const [type, tags] of Object.entries(this.#parsed.native)) {
-      const source = tags.find((tag) => tag.value === value && NATIVE_IDS[field].test(tag.id));
+      const source = tags.find((tag) => tag.value === value && FIELDS[field].ids.test(tag.id));
       if (source === undefined) continue;
       const texts = tags
         .filter((tag) => tag.id === source.id && typeof tag.value === 'string')
@@ -166,9 +198,11 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
 
   if (spoken) Object.assign(shown, namesOfBook(spoken, shown, said));
 
+  // An album artist under an unusual name gives way to edits, which were made without it (library/correction.ts).
+  const isUnusual = (field: Guessable): boolean => field === 'albumArtist' && said[field] !== '' && !texts.hasUsualName('albumartist');
   return {
     tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre },
-    guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
+    guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field] || isUnusual(field)),
     spoken,
   };
 }

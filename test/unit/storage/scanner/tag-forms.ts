@@ -9,6 +9,7 @@ import {
   type Fields,
   flacFile,
   id3File,
+  mp4File,
   scannerIn,
   wavWithId3,
 } from '../../../fixtures/music/tagged-files.ts';
@@ -266,4 +267,18 @@ t.test('the tracks of a cue sheet have guests and genres like other songs', asyn
       ['Folk+Blues', 'Lena Voss+Kit Arden'],
     ],
   );
+});
+
+t.test('the album artist is read under its other names, unless the usual tag has one', async (t) => {
+  const files = {
+    'space.mp3': await id3File(3, { TALB: 'Mix', 'TXXX:ALBUM ARTIST': 'AC/Dee' }),
+    'joined.mp3': await id3File(4, { TALB: 'Mix', 'TXXX:AlbumArtist': 'AC/Dee' }),
+    'ape.mp3': await apeFile({ Album: 'Mix', AlbumArtist: 'AC/Dee' }),
+    'underscore.flac': flacFile({ ALBUM: 'Mix', ALBUM_ARTIST: 'AC/Dee' }),
+    'free-form.m4a': mp4File({ '©alb': 'Mix', '----:ALBUM ARTIST': 'AC/Dee' }),
+    'both.mp3': await id3File(3, { TALB: 'Mix', 'TXXX:ALBUM ARTIST': 'Other', TPE2: 'AC/Dee' }),
+  };
+  for (const [name, bytes] of Object.entries(files))
+    t.equal((await scan(name, bytes)).tags.albumArtist, 'AC/Dee', name);
+  t.same((await scanFlac({ ALBUM_ARTIST: ['Al Fen', 'Bea Gorse'] })).details.albumArtists, ['Al Fen', 'Bea Gorse']);
 });

@@ -6,6 +6,7 @@ import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
 import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { guestPictureOf, pictureKeyOf, pictureTextsOf } from '../artist-picture-rank.ts';
 import type { Entry } from '../entries.ts';
+import { longNameCell } from '../grouping/cut-names.ts';
 import { titleWithoutGuests } from '../grouping/guests.ts';
 import { plainName, splitDisc } from '../../../lib/music/names.ts';
 import { hashOf, isVague, leadArtist, withoutEdition } from '../names.ts';
@@ -219,6 +220,9 @@ export function describeRow(
 
   writeAlbumClues(columns, entry, shown, album);
   if (entry.state !== 'image') cells[COLUMN.spokenFolder] = columns.texts.numberOf(spokenFolderOf(shown, original));
+
+  cells[COLUMN.longAlbum] = longNameCell('album', { original, shown });
+  cells[COLUMN.longArtist] = longNameCell('artist', { original, shown });
 
   return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };
 }

@@ -95,7 +95,13 @@ const BookmarkSchema = object(
     comment: text,
     changedAtMs: time,
   },
-  { jump: { ...JumpSchema, description: 'The place that the last jump has left' } },
+  {
+    jump: { ...JumpSchema, description: 'The place that the last jump has left' },
+    cueTrack: {
+      ...object({ song: id, resumeMs: count }),
+      description: "The same place in a track of the book's cue sheet, for clients that have stored those tracks",
+    },
+  },
 );
 export type BookmarkJson = Infer<typeof BookmarkSchema>;
 

@@ -6,7 +6,7 @@ import type { Marks } from './marks.ts';
 import { Progress } from './progress.ts';
 import { isAudiobookGenre, type Recording, recordingWith } from './resumable.ts';
 
-export type KnownBookmark = Pick<BookmarkJson, 'changedAtMs' | 'jump' | 'resumeMs' | 'songIds'>;
+export type KnownBookmark = Pick<BookmarkJson, 'changedAtMs' | 'cueTrack' | 'jump' | 'resumeMs' | 'songIds'>;
 
 /** The marks of each recording, under every id that it has. */
 export function marksById(
@@ -18,8 +18,12 @@ export function marksById(
     const bookmark = place && { positionMs: place.positionMs, at: place.changedAtMs };
     for (const id of songIds) marks.set(id, { finishedAt, bookmark });
   }
-  for (const { songIds, resumeMs: positionMs, changedAtMs: at, jump } of bookmarks)
+  for (const { songIds, resumeMs: positionMs, changedAtMs: at, jump, cueTrack } of bookmarks) {
     for (const id of songIds) marks.set(id, { ...marks.get(id), bookmark: { positionMs, at, jump } });
+    // A phone's own later place in that track comes first in the list.
+    if (cueTrack && !marks.has(cueTrack.song))
+      marks.set(cueTrack.song, { bookmark: { positionMs: cueTrack.resumeMs, at } });
+  }
   return marks;
 }
 

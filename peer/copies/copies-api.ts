@@ -129,9 +129,9 @@ export class CopiesApi {
       const song = await catalog.encoding(songId);
       const { title = '', artist = '' } = song?.shown.description.tags ?? library.recordings.missing(songId) ?? {};
       const entries = library.entriesOf(songId);
-      const tracks = entries.map((entry) => library.recordings.trackOf(entry.id));
+      const tracks = [...new Set(entries.map((entry) => library.recordings.trackOf(entry.id)))];
       // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
-      const album = entries.find((entry) => entry.is('cueTrack'))?.album?.of;
+      const album = library.cueTracksOf(songId)[0]?.album?.of;
       pins.push({ songId, tracks, title: album?.name ?? title, artist: album?.facts.artist ?? artist, state: copies.pins.stateOf(song, payload), reason: copies.pins.reasonOf(song, payload) ?? null });
     }
     return pins.sort((a, b) => a.title.localeCompare(b.title) || (a.songId < b.songId ? -1 : 1));

@@ -3,18 +3,20 @@ import type { SongId } from '../../lib/ids.ts';
 import { type Bookmark, type Marks, openBookmark, stampOf } from '../../lib/playback/marks.ts';
 import { Progress, type StoredProgress } from '../../lib/playback/progress.ts';
 import { type Recording, recordingWith } from '../../lib/playback/resumable.ts';
-import type { WallClock } from '../../lib/time.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { positionInChapter } from '../../storage/library/spoken/cue-chapters.ts';
 import { inPlayingOrder } from '../../storage/library/track-order.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
 import { BOOKMARK } from '../user-data/bookmark.ts';
 import type { People } from '../user-data/user-data.ts';
+import { marksOfChapters } from './chapter-places.ts';
 
-type Places = Pick<People, 'bookmarks' | 'finished'>;
+type Places = Pick<People, 'bookmarks' | 'finished' | 'recordings'>;
 type Songs = Pick<Library, 'album' | 'recordings' | 'song'>;
 
 export interface Stores {
@@ -33,16 +35,17 @@ export function toRecording(song: LibrarySong, library: Pick<Library, 'recording
   });
 }
 
-/** @returns undefined for a station, and for a song that the library doesn't have */
+/** A cue track of a book gives the book's file. See chapter-places.ts for positions in it.
+ *  @returns undefined for a station, and for a song that the library doesn't have */
 export function recordingOf(id: SongId | undefined, library: Songs): Recording | undefined {
-  const song = id && library.song(id);
+  const song = id && library.song(library.recordings.chapterOf(id)?.file ?? id);
   return song && toRecording(song, library);
 }
 
 /** Finishing a recording removes its bookmark, and hearing it again removes its finish. Such a removal has no stamp,
  *  so it may have covered something that was heard later on another computer. That still counts, unless both marks
  *  were removed. */
-export function marksOf({ bookmarks, finished }: Places, profile: Profile, song: SongId): Marks {
+function storedMarksOf({ bookmarks, finished }: Places, profile: Profile, song: SongId): Marks {
   const bookmark = bookmarks.greatest(profile, song);
   const finish = finished.greatest(profile, song);
   const counts = (one: typeof bookmark | typeof finish, other: typeof one): boolean =>
@@ -60,9 +63,33 @@ export function marksOf({ bookmarks, finished }: Places, profile: Profile, song:
   };
 }
 
+/** The marks of a recording. Those on a book's cue tracks count until its file has a later one. */
+export function marksOf(people: Places, profile: Profile, song: SongId): Marks {
+  let marks = storedMarksOf(people, profile, song);
+  for (const chapters of people.recordings().chaptersOf(song)) {
+    const ofChapters = marksOfChapters(chapters, (id) => storedMarksOf(people, profile, id));
+    if (stampOf(ofChapters) > stampOf(marks)) marks = { ...ofChapters, removedAt: marks.removedAt };
+  }
+  return marks;
+}
+
+/** The position of a song's open bookmark. A cue track of a book has one while the book's place is in it. */
+export function bookmarkedMsOf(people: Places, profile: Profile, song: SongId): Millis | undefined {
+  const chapter = people.recordings().chapterOf(song);
+  const positionMs = openBookmark(marksOf(people, profile, chapter?.file ?? song))?.positionMs;
+  return chapter && positionMs !== undefined ? positionInChapter(chapter, positionMs) : positionMs;
+}
+
+const chapterIdsOf = (people: Places, song: SongId): SongId[] =>
+  people
+    .recordings()
+    .chaptersOf(song)
+    .flatMap((chapters) => chapters.map(({ id }) => id));
+
 /** The recordings that have a bookmark or a finish, the greatest stamp first. */
 export function markedRecordings(people: Places, profile: Profile): { readonly song: SongId; readonly marks: Marks }[] {
-  const songs = new Set([...people.bookmarks.of(profile), ...people.finished.of(profile)].map(({ song }) => song));
+  const marked = [...people.bookmarks.of(profile), ...people.finished.of(profile)];
+  const songs = new Set(marked.map(({ song }) => people.recordings().idOf(song)));
   const all = [...songs].map((song) => ({ song, marks: marksOf(people, profile, song) }));
   return all.sort((a, b) => stampOf(b.marks) - stampOf(a.marks));
 }
@@ -77,7 +104,8 @@ export type OpenBookmark = Bookmark & {
 export function openBookmarks(people: Places, profile: Profile): OpenBookmark[] {
   return markedRecordings(people, profile).flatMap(({ song, marks }) => {
     const bookmark = openBookmark(marks);
-    const { comment = '', createdAt = 0 } = people.bookmarks.greatest(profile, song)?.fields ?? {};
+    const stored = [song, ...chapterIdsOf(people, song)].flatMap((id) => people.bookmarks.greatest(profile, id) ?? []);
+    const { comment = '', createdAt = bookmark?.at ?? 0 } = stored.sort((a, b) => b.stamp - a.stamp)[0]?.fields ?? {};
     return bookmark ? { ...bookmark, song, comment, createdAt } : [];
   });
 }
@@ -134,6 +162,13 @@ export async function changesOf(
       changes.push(...(await finished.changesFor(profile, song, finishedAt ?? null)));
     if (bookmark?.at !== bookmarks.get(profile, song)?.changedAt)
       changes.push(...(await bookmarks.changesFor(profile, song, bookmark ? { ...bookmark, comment } : null)));
+
+    // Marks on cue tracks stay for the computers that list those, unless they would undo this change.
+    for (const chapter of chapterIdsOf(people, song)) {
+      if (stampOf(storedMarksOf(people, profile, chapter)) <= stampOf({ bookmark, finishedAt })) continue;
+      changes.push(...(await finished.changesFor(profile, chapter, null)));
+      changes.push(...(await bookmarks.changesFor(profile, chapter, null)));
+    }
   }
   return [...changes.filter(({ value }) => value === null), ...changes.filter(({ value }) => value !== null)];
 }

@@ -2,12 +2,26 @@
 import type { BookmarkJson, FinishedJson } from '../../lib/api/plays.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { isFinished, openBookmark, resumeMsOf } from '../../lib/playback/marks.ts';
-import type { Report } from '../../lib/playback/progress.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
+import { positionInChapter } from '../../storage/library/spoken/cue-chapters.ts';
+import type { ChapterReport } from '../library/chapter-places.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { allIdsOf } from '../user-data/base/song-relations.ts';
 import { markedRecordings, openBookmarks, recordingOf, type Stores } from '../library/progress.ts';
+
+/** The ids for which a position in a recording holds. It doesn't for the cue tracks of a book. */
+const songIdsOf = (song: SongId, { recordings }: Stores['library']): SongId[] =>
+  allIdsOf(song, recordings).filter((id) => !recordings.chapterOf(id));
+
+/** The same place in a book's cue track, which a phone may have downloaded. */
+function cueTrackAt(song: SongId, positionMs: Millis, { recordings }: Stores['library']): BookmarkJson['cueTrack'] {
+  for (const chapter of recordings.chaptersOf(song).flat()) {
+    const resumeMs = positionInChapter(chapter, positionMs);
+    if (resumeMs !== undefined) return { song: chapter.id, resumeMs };
+  }
+  return undefined;
+}
 
 export function bookmarksJson(
   profile: Profile,
@@ -16,14 +30,16 @@ export function bookmarksJson(
   const bookmarks = openBookmarks(people, profile).map((bookmark): BookmarkJson => {
     const { song, positionMs, comment, at, jump } = bookmark;
     const recording = recordingOf(song, library);
+    const cueTrack = cueTrackAt(song, positionMs, library);
     return {
-      songIds: allIdsOf(song, library.recordings),
+      songIds: songIdsOf(song, library),
       positionMs,
       resumeMs: recording ? resumeMsOf(recording, { bookmark }) : 0,
       audiobook: isAudiobook(library.song(song)),
       comment,
       changedAtMs: at,
       ...(jump && { jump }),
+      ...(cueTrack && { cueTrack }),
     };
   });
 
@@ -32,7 +48,7 @@ export function bookmarksJson(
     if (finishedAt === undefined || !isFinished(marks)) return [];
 
     const place = bookmark && !openBookmark(marks) && { positionMs: bookmark.positionMs, changedAtMs: bookmark.at };
-    return { songIds: allIdsOf(song, library.recordings), finishedAtMs: finishedAt, ...(place && { place }) };
+    return { songIds: songIdsOf(song, library), finishedAtMs: finishedAt, ...(place && { place }) };
   });
   return { bookmarks, finished: finished.sort((a, b) => b.finishedAtMs - a.finishedAtMs) };
 }
@@ -49,11 +65,12 @@ export interface PlacesRequest {
 }
 
 /** Leaves out the songs that have gone. */
-export function reportsOf({ places, sentAt = Date.now() }: PlacesRequest, library: Stores['library']): Report[] {
+export function reportsOf({ places, sentAt = Date.now() }: PlacesRequest, library: Stores['library']): ChapterReport[] {
   // A time in the future means that the client's clock was put back. Its latest place then counts as heard just now.
   const clientNow = places.reduce((latest, { at = 0 }) => Math.max(latest, at), sentAt);
   return places.flatMap(({ song, at, ...place }) => {
     const recording = recordingOf(song, library);
-    return recording ? { ...place, recording, lateByMs: at === undefined ? undefined : clientNow - at } : [];
+    const chapter = library.recordings.chapterOf(song);
+    return recording ? { ...place, recording, chapter, lateByMs: at === undefined ? undefined : clientNow - at } : [];
   });
 }

@@ -1,13 +1,16 @@
 // Connects queues to their owners' places in books and long recordings, by the rules in lib/playback.
 import type { SongId } from '../../lib/ids.ts';
+import type { EntryList } from '../../lib/music/queue-edits.ts';
 import type { Playhead } from '../../lib/playback/playhead.ts';
 import type { Progress } from '../../lib/playback/progress.ts';
 import type { Recording } from '../../lib/playback/resumable.ts';
 import { type StartContext, startOf } from '../../lib/playback/start.ts';
 import type { Millis } from '../../lib/time.ts';
+import { positionInChapter, positionInFile } from '../../storage/library/spoken/cue-chapters.ts';
 import type { Change } from '../replication/transaction.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueEntry } from '../user-data/queues/queue.ts';
+import { withWholeFiles } from '../user-data/queues/whole-files.ts';
 import type { LengthOf, QueuePosition } from './position.ts';
 import { changesOf, progressOf, recordingOf, type Stores } from '../library/progress.ts';
 
@@ -29,6 +32,26 @@ export class QueuePlaces {
 
   recordingOf(song: SongId | undefined): Recording | undefined {
     return recordingOf(song, this.#stores.library);
+  }
+
+  /** Puts files in place of the cue tracks that an update has added to a list.
+   *  @returns the list, and the position in its current entry if the update gives or implies one */
+  inWholeFiles<List extends EntryList<QueueEntry>>(
+    profile: Profile,
+    list: List,
+    { positionMs, isPick }: { readonly positionMs: Millis | undefined; readonly isPick: boolean },
+  ): { readonly list: List; readonly positionMs: Millis | undefined } {
+    const whole = withWholeFiles(list, this.#stores.library.recordings);
+    const files = whole ? { ...list, entries: whole.entries, index: whole.index } : list;
+    const current = whole?.current;
+    if (!current) return { list: files, positionMs };
+    if (positionMs !== undefined) return { list: files, positionMs: positionInFile(current, positionMs) };
+
+    // The book resumes as usual if its place is in what was asked for.
+    const recording = this.recordingOf(current.file);
+    const placeMs = (recording && this.of(profile).progress?.resumeMsOf(recording)) ?? 0;
+    const resumes = (isPick ? [current] : whole.chapters).some((one) => positionInChapter(one, placeMs) !== undefined);
+    return { list: files, positionMs: resumes ? undefined : current.startMs };
   }
 
   /** A party has no places. */

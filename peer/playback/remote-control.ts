@@ -113,12 +113,13 @@ function renewalAndSpeed(
   return { isRenewed, speed: recording?.kind === 'long' ? NORMAL_SPEED : speed };
 }
 
+const isPick = ({ index, entry }: QueueUpdate): boolean => index !== undefined || entry !== undefined;
+
 function causeOf(update: ResolvedUpdate, isOtherSong: boolean): Cause {
-  const isPick = update.index !== undefined || update.entry !== undefined;
   if (update.cause) return update.cause;
-  if (update.songs) return isPick ? 'pick in list' : 'list';
+  if (update.songs) return isPick(update) ? 'pick in list' : 'list';
   // A device that moves on by itself says nothing about `playing`.
-  if (isPick) return update.playing === undefined && update.positionMs !== undefined ? 'report' : 'pick';
+  if (isPick(update)) return update.playing === undefined && update.positionMs !== undefined ? 'report' : 'pick';
   return isOtherSong ? 'next' : 'none';
 }
 
@@ -143,7 +144,10 @@ function updated(
   const { lamport, now, lengthOf, first, places, rules } = moment;
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
-  const contents = editedContents(before, update, { now: Math.round(now), first, rules });
+  const edited = editedContents(before, update, { now: Math.round(now), first, rules });
+  const asked = { positionMs: update.positionMs, isPick: isPick(update) };
+  const { list: contents, positionMs: askedMs } = places.inWholeFiles(who.profile, edited, asked);
+
   const isOtherSong = currentOf(contents) !== currentOf(before);
   if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined))
     return { after: { ...before, ...contents } };
@@ -167,7 +171,7 @@ function updated(
     {
       list: contents,
       cause: hasRunOut ? 'end' : causeOf(update, isOtherSong),
-      positionMs: update.positionMs,
+      positionMs: askedMs,
       playing,
       lateByMs: latenessOf(update, now),
     },

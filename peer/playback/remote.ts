@@ -9,6 +9,7 @@ import type { Millis } from '../../lib/time.ts';
 import { hasPlace, type Recording, START_MS } from '../../lib/playback/resumable.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { reportsInFiles } from '../library/chapter-places.ts';
 import { recordingOf, saveProgress } from '../library/progress.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -18,6 +19,7 @@ import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueChange, QueueOwner } from '../user-data/queues/queue.ts';
 import type { SavedQueue } from '../user-data/queues/queues.ts';
+import { savedWithWholeFiles } from '../user-data/queues/whole-files.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
 import { type PlacesRequest, reportsOf } from './bookmarks-json.ts';
@@ -205,8 +207,9 @@ export class Remote {
 
   /** Stores a whole queue, as music apps do. They also send it unchanged or at the start of a file, whenever they open
    *  or close. Only a new position says that someone has listened. */
-  async save({ who, device }: Owner, saved: SavedQueue): Promise<Acknowledgement> {
+  async save({ who, device }: Owner, sent: SavedQueue): Promise<Acknowledgement> {
     const library = await this.#options.library();
+    const saved = savedWithWholeFiles(sent, library.recordings);
     return this.#options.people((people) => {
       const places = new QueuePlaces({ people, library });
       const before = people.queues.of(who.profile).get(device);
@@ -215,7 +218,7 @@ export class Remote {
       const isUnchanged = before?.songs[before.index] === songs[index] && before?.positionMs === positionMs;
 
       const savePlace = (): Promise<readonly Change[]> => {
-        if (recording && !isUnchanged && positionMs >= START_MS)
+        if (recording && !isUnchanged && sent.positionMs >= START_MS)
           places.of(who.profile).progress?.add({ recording, positionMs });
         return places.changes();
       };
@@ -346,7 +349,7 @@ export class Remote {
       if (profile === who.profile && place.playing && isMarked) await this.change({ who, device }, { playing: false });
     }
     return this.#options.people((people) =>
-      saveProgress(who, { people, library }, (progress) => progress.addAll(reports)),
+      saveProgress(who, { people, library }, (progress) => progress.addAll(reportsInFiles(reports, progress))),
     );
   }
 

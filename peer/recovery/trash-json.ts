@@ -21,7 +21,7 @@ function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJ
   const { id, deletedAtMs, bytes, copiers, vanished, isLeftOut, wipedTags: tags } = song;
   const entry = library.entry(id);
   // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
-  const track = library.entriesOf(id).find((each) => each.is('cueTrack'));
+  const [track] = library.cueTracksOf(id);
   const album = (track ?? entry)?.albumTags.name ?? '';
   return {
     id,

@@ -11,6 +11,7 @@ import { defineLine } from './base/backup-line.ts';
 import type { Backup } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { type Profile, profileField, profileInKey } from './base/profile.ts';
+import { placeIdsOf } from './base/stored-ids.ts';
 import type { bookmarks } from './bookmark.ts';
 import type { profiles } from './profiles.ts';
 
@@ -30,7 +31,14 @@ export interface Finished {
 }
 
 export const finished = defineAnnotations(
-  { register: 'bookmark', about: 'song', key: FINISHED_KEY, value: FINISHED, stampOf: ({ finishedAt }) => finishedAt },
+  {
+    register: 'bookmark',
+    about: 'song',
+    key: FINISHED_KEY,
+    value: FINISHED,
+    stampOf: ({ finishedAt }) => finishedAt,
+    idsOf: placeIdsOf,
+  },
   (stored) => ({
     /** @param song any id of the recording @returns undefined if the person hasn't finished it */
     timeOf: (profile: Profile, song: SongId): WallClock | undefined => stored.get(profile, song)?.finishedAt,

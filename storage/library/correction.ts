@@ -21,8 +21,9 @@ export type Correction = ManualGrouping &
     }
   >;
 
-/** When and for which album a correction was made. */
+/** When, and for which field and album, a correction was made. */
 export interface CorrectionOrigin {
+  readonly field?: string;
   readonly at: number;
   /** The stable id of the entry. Releases before 0.3 don't record it. */
   readonly madeFor?: SongId | undefined;

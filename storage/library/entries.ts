@@ -1,14 +1,15 @@
 // Turns the files of one encoding into catalog entries: one for each album that its files name, or one for each track
 // of its cue sheet. Deleted files keep their entries, so that a replacement can inherit likes and playlist entries.
 import { contentId, type SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
+import type { Excerpt, FileDescription } from '../../lib/music/song.ts';
 import { compareCompleteness } from './completeness.ts';
 import { type FilePlaces, placesOf } from './file-places.ts';
 import { plainName, splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, artistIdOf, creditedArtists, hashOf } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
+import { describeCueBook, isCueBook, sharedTagsOf, type SheetTracks } from './spoken/cue-book.ts';
 
-/** An `image` is a file that a cue sheet splits into tracks. It still plays, but only its tracks are listed. */
+/** An `image` still plays, but isn't listed: an album's file that a cue sheet splits, or a cue track of a book. */
 export type EntryState = 'live' | 'image' | 'gone';
 
 export interface Entry {
@@ -22,6 +23,9 @@ export interface Entry {
   readonly others: readonly FileDescription[];
   /** For a deleted entry, the song that was recorded as its replacement. */
   readonly successor?: SongId | undefined;
+  /** Set for a book or podcast with a cue sheet, and for its tracks. The book's `others` start with its file as it was
+   *  announced. */
+  readonly role?: 'cueBook' | 'chapter' | undefined;
   readonly places: FilePlaces;
 }
 
@@ -50,9 +54,9 @@ export const cueTrackId = (audio: SongId, index: number): SongId => contentId<So
 /** @param encoding the merged files that exist; undefined if there are none
  *  @param holdings everything that was said about this audio, including cue tracks and deleted files */
 export function entriesOf(audio: SongId, encoding: Song | undefined, holdings: readonly Holding[]): readonly Entry[] {
-  return unplacedEntriesOf(audio, encoding, holdings).map(({ id, album, state, shown, others, successor }) => {
+  return unplacedEntriesOf(audio, encoding, holdings).map(({ id, album, state, shown, others, successor, role }) => {
     const places = placesOf([shown.description, ...others], holdings);
-    return { id, album, state, shown, others, successor, places };
+    return { id, album, state, shown, others, successor, role, places };
   });
 }
 
@@ -69,6 +73,8 @@ function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: 
   }
 
   const tracks = cueTracks(audio, excerpts, encoding);
+  const book = tracks.length > 0 ? cueBook(audio, encoding?.files ?? gone, tracks) : undefined;
+  if (book) return book;
   if (encoding && tracks.some(({ state }) => state === 'live'))
     return [...withIds(audio, [{ state: 'image', shown: encoding.shown, others: [] }]), ...tracks];
 
@@ -176,6 +182,48 @@ function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | u
     tracks.set(index, { ...entry, state: exists(file) ? 'live' : 'gone' });
   }
   return [...tracks.values()];
+}
+
+/** The entries of a book or podcast with a cue sheet: the file, and its tracks as chapters. Undefined for music.
+ *  @param files those that exist, or else the deleted ones */
+function cueBook(
+  audio: SongId,
+  files: readonly SongFile[],
+  tracks: readonly UnplacedEntry[],
+): UnplacedEntry[] | undefined {
+  const [file, ...copies] = fullestFirst(files);
+  const chapters = lastSheetOf(tracks);
+  const [first, ...rest] = chapters.map(({ shown }) => shown.description);
+  const sheet: SheetTracks | undefined = first && [first, ...rest];
+  if (!file || !sheet || !isCueBook(file.description, sheet)) return undefined;
+
+  // A sheet that was deleted no longer describes its file, but the ids of its tracks still lead there.
+  const exists = file.providers.length > 0;
+  const isDescribed = !exists || chapters[0]?.state === 'live';
+  const book: Draft = {
+    state: exists ? 'live' : 'gone',
+    role: 'cueBook',
+    shown: isDescribed ? { ...file, description: describeCueBook(file.description, sheet) } : file,
+    others: [...[file, ...copies].map(({ description }) => description), ...sharedTagsOf(sheet)],
+    successor: successorIn(files),
+  };
+
+  const isChapter = new Set(chapters);
+  const asChapter = { role: 'chapter', state: exists ? 'image' : 'gone' } as const;
+  const unlisted = tracks.map((track) => (isChapter.has(track) ? { ...track, ...asChapter } : track));
+  return [...withIds(audio, [book]), ...unlisted];
+}
+
+/** The tracks that exist, in order, or else those that the sheet had last. Tracks that have been replaced, as by a file
+ *  for each, lead to their replacements instead. */
+function lastSheetOf(tracks: readonly UnplacedEntry[]): UnplacedEntry[] {
+  const excerptOf = ({ shown }: UnplacedEntry): Excerpt | undefined => shown.description.excerpt;
+  const sorted = tracks.toSorted((a, b) => (excerptOf(a)?.index ?? 0) - (excerptOf(b)?.index ?? 0));
+  const live = sorted.filter(({ state }) => state === 'live');
+  if (live.length > 0) return live;
+
+  const last = sorted.slice(0, sorted.findIndex((track) => excerptOf(track)?.endFrames === null) + 1);
+  return last.some(({ successor }) => successor) ? [] : last;
 }
 
 /** Adds the album and artists of an image to the former ids of its track. Releases before 0.3 listed the image

@@ -1,6 +1,8 @@
 // Relates song ids to each other. A track is a position on an album, with one or more encodings. A recording is a set
 // of tracks that share their audio, their MusicBrainz id or their tags; it is what people like, rate and play.
 // Recordings are not stored: an answer follows a few links in the song table.
+//
+// A cue track of a book (spoken/cue-chapters.ts) belongs to the book's recording, but it plays only its own part.
 import type { SongId } from '../../lib/ids.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
 import { type CorrectionOrigin, type CorrectionScope, everythingUnder } from './correction.ts';
@@ -9,6 +11,8 @@ import { haveOtherConductors } from './grouping/conductors.ts';
 import { areNeighbours, areNumberedAsSeries, areOtherParts } from './grouping/parts.ts';
 import { areOtherPerformances, CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
 import { bestFirst } from './quality.ts';
+import { isEditOfBook } from './spoken/cue-book.ts';
+import { chapterEntriesOf, type CueChapter, fileOf, toCueChapter } from './spoken/cue-chapters.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
 import { areMergedSongs, areOtherVersions, areTaggedAsOtherVersions, versionKeys } from './grouping/versions.ts';
@@ -24,6 +28,12 @@ export interface MissingSong {
 export interface CorrectionTarget {
   readonly id: SongId;
   readonly madeFor?: SongId;
+}
+
+/** The chapters of a book with a cue sheet, and the ids of those and of the tracks that they have replaced. */
+interface BookChapters {
+  readonly chapters: readonly CueChapter[];
+  readonly storedIds: readonly SongId[];
 }
 
 /** Following the links takes quadratic time, so recordings with this many entries are remembered. */
@@ -55,6 +65,7 @@ export class Recordings {
   readonly #table: SongTable;
   readonly #version: () => number;
   #largeRecordings = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
+  #books = { version: 0, byEntry: new Map<LibrarySong, BookChapters>() };
 
   constructor(table: SongTable, version: () => number) {
     this.#table = table;
@@ -73,7 +84,7 @@ export class Recordings {
 
   /** The id that stands for the whole recording: that of its best encoding. */
   idOf(id: SongId): SongId {
-    const [best] = this.#recording(id);
+    const [best] = this.#recording(this.#fileId(id));
     if (!best) return id;
     return best.is('reissue') ? best.storedId : this.#idOfEntry(best, id);
   }
@@ -91,6 +102,31 @@ export class Recordings {
 
   /** All ids under which user data about the recording may be stored, including those of deleted files. */
   storedIds(id: SongId): readonly SongId[] {
+    const songs = this.#recording(this.#fileId(id));
+    const ids = distinct(songs.map((song) => song.storedId));
+    for (const song of songs) if (song.is('cueBook')) ids.push(...this.#chaptersIn(song).storedIds);
+    return ids.length > 0 ? ids : [id];
+  }
+
+  /** The part of its book that a cue track stands for. Undefined for any other id. */
+  chapterOf(id: SongId): CueChapter | undefined {
+    const song = this.#chapterEntry(id);
+    return song && toCueChapter(song);
+  }
+
+  /** The cue tracks of each of a book's files, including deleted ones. Other recordings have none. */
+  chaptersOf(id: SongId): (readonly CueChapter[])[] {
+    const books = this.#recording(id).filter((song) => song.is('cueBook'));
+    return books.map((book) => this.#chaptersIn(book).chapters);
+  }
+
+  /** Like `idOf`, for places. A position counts from the start of a cue track, so the track isn't taken for its book. */
+  placeIdOf(id: SongId): SongId {
+    return this.chapterOf(id)?.id ?? this.idOf(id);
+  }
+
+  /** Like `storedIds`, for places. */
+  placeIds(id: SongId): readonly SongId[] {
     const ids = distinct(this.#recording(id).map((song) => song.storedId));
     return ids.length > 0 ? ids : [id];
   }
@@ -102,8 +138,14 @@ export class Recordings {
 
   /** The id under which the library lists this song now. It stays on the same album where it can. */
   trackOf(id: SongId): SongId {
-    const song = this.playable(id);
+    const song = this.playable(this.#fileId(id));
     return song ? this.#idOfEntry(this.#table.leaderOf(song), id) : id;
+  }
+
+  /** Like `trackOf`, for an entry of a playlist, where a chapter stays a chapter. */
+  playlistTrackOf(id: SongId): SongId {
+    const chapter = this.#chapterEntry(id);
+    return chapter?.exists ? chapter.id : this.trackOf(id);
   }
 
   /** The ids of all encodings of this one album track, including deleted ones. */
@@ -120,7 +162,7 @@ export class Recordings {
 
   /** The listed tracks of the recording, one for each album that it is on. */
   tracksOf(id: SongId): readonly SongId[] {
-    const songs = this.#recording(id).filter((song) => song.exists && song.cell(COLUMN.leader) === 0);
+    const songs = this.#recording(this.#fileId(id)).filter((song) => song.exists && song.cell(COLUMN.leader) === 0);
     return songs.length > 0 ? songs.map((song) => song.id) : [id];
   }
 
@@ -176,7 +218,9 @@ export class Recordings {
   playable(id: SongId): LibrarySong | undefined {
     const song = this.#table.find(id);
     if (!song || song.exists) return song;
-    return [this.#table.leaderOf(song), ...this.#recording(id)].find((each) => each.exists);
+    const replacement = [this.#table.leaderOf(song), ...this.#recording(id)].find((each) => each.exists);
+    const file = this.#fileId(id);
+    return replacement ?? (file === id ? undefined : this.playable(file));
   }
 
   /** The other entries whose files have the same tags. They share corrections, which would otherwise separate them. */
@@ -227,13 +271,48 @@ export class Recordings {
   /** @param withStableIds those of the songs whose corrections also count if they are stored under a stable id */
   scopeOf(songs: readonly LibrarySong[], withStableIds = songs): CorrectionScope {
     const ids = new Set([...songs.map((song) => song.storedId), ...withStableIds.map((song) => song.stableId)]);
-    return { ids: [...ids], includes: (id, origin) => songs.includes(this.#correctedEntry(id, origin) as LibrarySong) };
+    for (const song of songs) for (const chapter of chapterEntriesOf(this.#table, song)) ids.add(chapter.id);
+
+    const includes: CorrectionScope['includes'] = (id, origin) => {
+      const edited = this.#correctedEntry(id, origin);
+      return edited !== undefined && (songs.includes(edited) || songs.includes(this.#reachedBy(edited, origin)));
+    };
+    return { ids: [...ids], includes };
   }
 
   /** The id of the track that a stored correction applies to, or of its deleted file if no encoding is left. */
   correctedTrack(id: SongId, origin: CorrectionOrigin): SongId {
     const song = this.#correctedEntry(id, origin);
-    return song ? this.#table.leaderOf(song).id : id;
+    return song ? this.#table.leaderOf(this.#reachedBy(song, origin)).id : id;
+  }
+
+  /** Most edits of a chapter apply to its whole book. */
+  #reachedBy(edited: LibrarySong, { field = '' }: CorrectionOrigin): LibrarySong {
+    return isEditOfBook(field) ? fileOf(this.#table, edited) : edited;
+  }
+
+  /** The chapter with this id, or the one that has replaced its track. */
+  #chapterEntry(id: SongId): LibrarySong | undefined {
+    const song = this.#table.find(id);
+    if (!song || song.is('chapter')) return song;
+    return song.exists ? undefined : this.#recording(id).find((each) => each.is('chapter'));
+  }
+
+  /** The id of a chapter's file. Any other id stands for itself. */
+  #fileId(id: SongId): SongId {
+    return this.#chapterEntry(id)?.audio ?? id;
+  }
+
+  /** Remembered, because a list may name each of a book's hundreds of chapters. */
+  #chaptersIn(book: LibrarySong): BookChapters {
+    if (this.#books.version !== this.linksVersion) this.#books = { version: this.linksVersion, byEntry: new Map() };
+    const known = this.#books.byEntry.get(book);
+    if (known) return known;
+
+    const chapters = chapterEntriesOf(this.#table, book).map(toCueChapter);
+    const found = { chapters, storedIds: chapters.flatMap(({ id }) => this.placeIds(id)) };
+    this.#books.byEntry.set(book, found);
+    return found;
   }
 
   /** The entry that a correction stored under this id applies to. */

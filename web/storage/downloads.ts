@@ -19,6 +19,8 @@ export interface Download {
   /** The ids of songs that the list had before the house was rebuilt from a backup, and that the new house has yet to
    *  list in it. They stay downloaded meanwhile. */
   readonly awaited?: readonly string[];
+  /** The files of books whose cue tracks are among `songs`. They are being downloaded to replace those. */
+  readonly incoming?: readonly SongJson[];
   /** Release 0.4 stored none of the following. */
   readonly album?: AlbumJson;
   readonly playlist?: PlaylistJson;

@@ -50,7 +50,7 @@ export function describeDeleted(
   );
 
   // A cue sheet's image is in the library as its tracks.
-  const tracks = library.entriesOf(id).flatMap((entry) => (entry.is('cueTrack') ? entry.id : []));
+  const tracks = library.cueTracksOf(id).map((entry) => entry.id);
   const vanished = (tracks.length > 0 ? tracks : [id]).filter((song) => !library.song(song)).length;
   return { id, deletedAtMs, bytes: Math.max(...files.map(sizeOf)), copiers: [...new Set(copiers)], vanished };
 }

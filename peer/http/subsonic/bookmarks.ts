@@ -1,7 +1,7 @@
 // Calls by which apps save and read a person's position in a recording.
-import { openBookmark } from '../../../lib/playback/marks.ts';
 import { hasPlace, isInCredits } from '../../../lib/playback/resumable.ts';
-import { marksOf, openBookmarks, recordingOf, saveProgress } from '../../library/progress.ts';
+import { placeInFile } from '../../library/chapter-places.ts';
+import { bookmarkedMsOf, openBookmarks, recordingOf, saveProgress } from '../../library/progress.ts';
 import { songData } from '../shared.ts';
 import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
@@ -45,7 +45,8 @@ async function createBookmark({ peer, who, parameters }: Call): Promise<Content>
     peer.people((people) => {
       const recording = recordingOf(song, library);
       if (!recording || !hasPlace(recording)) return people.bookmarks.save(who, song, { positionMs, comment });
-      return saveProgress(who, { people, library, comment }, (progress) => progress.add({ recording, positionMs }));
+      const place = placeInFile({ recording, positionMs, chapter: library.recordings.chapterOf(song) });
+      return saveProgress(who, { people, library, comment }, (progress) => progress.add(place));
     }),
   );
   return {};
@@ -55,17 +56,20 @@ async function createBookmark({ peer, who, parameters }: Call): Promise<Content>
 async function deleteBookmark({ peer, who, parameters }: Call): Promise<Content> {
   const song = songIdOf(parameters.text('id'));
   // Some apps send this after every song, which must not leave a tombstone for each.
-  const bookmark = await songData(peer, (people) => openBookmark(marksOf(people, who.profile, song)));
-  if (bookmark === undefined) return {};
+  const positionMs = await songData(peer, (people) => bookmarkedMsOf(people, who.profile, song));
+  if (positionMs === undefined) return {};
 
   const library = await (await peer.session()).catalog.library();
   const recording = recordingOf(song, library);
   await peer.people((people) => {
     if (!recording || !hasPlace(recording)) return people.bookmarks.remove(who, song);
 
-    const { positionMs } = bookmark;
+    const chapter = library.recordings.chapterOf(song);
+    const isOver = isInCredits(positionMs, chapter ? chapter.endMs - chapter.startMs : recording.durationMs);
     return saveProgress(who, { people, library }, (progress) => {
-      if (isInCredits(positionMs, recording.durationMs)) progress.add({ recording, positionMs, isOver: true });
+      if (isOver) progress.add(placeInFile({ recording, positionMs, chapter, isOver }));
+      // The earlier chapters stay heard.
+      else if (chapter?.startMs) progress.add(placeInFile({ recording, positionMs: 0, chapter }));
       else progress.forget(recording);
     });
   });

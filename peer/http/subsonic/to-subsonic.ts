@@ -1,8 +1,7 @@
 // Converts songs, albums and artists to Subsonic's objects. Unknown fields are left out, because some apps fail on an
 // empty string, and take an empty date for a star. Integer fields are rounded, because a single fraction makes some
 // apps reject the whole response.
-import { openBookmark } from '../../../lib/playback/marks.ts';
-import { marksOf } from '../../library/progress.ts';
+import { bookmarkedMsOf } from '../../library/progress.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -125,7 +124,7 @@ function songShown(asker: Asker, song: SongJson): Content {
     averageRating: averageRatingShown(asker, song.id, storedIds),
     playCount: count?.times,
     played: playedShown(count),
-    bookmarkPosition: openBookmark(marksOf(asker.people, asker.profile, song.id as SongId))?.positionMs,
+    bookmarkPosition: bookmarkedMsOf(asker.people, asker.profile, song.id as SongId),
     artists,
     displayArtist: unlessEmpty(song.artist),
     albumArtists,

@@ -11,7 +11,7 @@ import { defineRegister, type Kind, type UsesStoredIds } from './kind.ts';
 import { newest, readable, setWithin, type Winners } from './merge.ts';
 import { unchanged } from './move.ts';
 import type { NamedProfile, Profile } from './profile.ts';
-import type { StoredIds } from './stored-ids.ts';
+import type { ThingIds } from './stored-ids.ts';
 import type { Writer } from './writer.ts';
 
 export interface Annotation<Id, Fields> {
@@ -34,7 +34,7 @@ interface AnnotationsOptions<Id, Fields> {
   readonly value: ValueFormat<Fields>;
   readonly writer: Writer;
   readonly all: () => AllAnnotations<Id, Fields>;
-  readonly ids: StoredIds;
+  readonly ids: ThingIds;
 }
 
 const latestFirst = (a: Annotation<string, unknown>, b: Annotation<string, unknown>): number =>
@@ -122,6 +122,8 @@ interface Formats<About, Parts, Fields> {
   readonly stampOf?: ((fields: Fields) => number) | undefined;
   /** Its writes take turns with all others that name this. Default: with the same person's in this register. */
   readonly turn?: string;
+  /** Relates the ids of a thing in another way than stored-ids.ts does for most kinds. */
+  readonly idsOf?: (writer: Writer) => ThingIds;
 }
 
 /** Merges what the computers have written under one key. */
@@ -148,7 +150,7 @@ export function defineAnnotations<
   Fields extends object,
   Actions,
 >(
-  { register, about, key, value, stampOf, turn }: Formats<About, Parts, Fields>,
+  { register, about, key, value, stampOf, turn, idsOf }: Formats<About, Parts, Fields>,
   actions: (annotations: Annotations<Parts[About], Fields>, writer: Writer) => Actions,
 ): Kind<AllAnnotations<Parts[About], Fields>, Actions> & UsesStoredIds {
   const keyOf = (profile: Profile, id: string): string => key.of({ profile, [about]: id } as Parts);
@@ -166,6 +168,7 @@ export function defineAnnotations<
       }),
     },
     empty: () => new Map(),
-    actions: (writer, all, ids) => actions(new Annotations({ turnOf, keyOf, value, writer, all, ids }), writer),
+    actions: (writer, all, ids) =>
+      actions(new Annotations({ turnOf, keyOf, value, writer, all, ids: idsOf?.(writer) ?? ids }), writer),
   };
 }

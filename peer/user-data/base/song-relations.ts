@@ -11,6 +11,11 @@ export type SongRelations = Pick<
   | 'linksVersion'
   | 'idOf'
   | 'storedIds'
+  | 'chapterOf'
+  | 'chaptersOf'
+  | 'placeIdOf'
+  | 'placeIds'
+  | 'playlistTrackOf'
   | 'idToStore'
   | 'trackOf'
   | 'idsOfTrack'
@@ -30,6 +35,11 @@ export const UNRELATED: SongRelations = {
   linksVersion: 0,
   idOf: (id) => id,
   storedIds: (id) => [id],
+  chapterOf: () => undefined,
+  chaptersOf: () => [],
+  placeIdOf: (id) => id,
+  placeIds: (id) => [id],
+  playlistTrackOf: (id) => id,
   idToStore: (id) => id,
   trackOf: (id) => id,
   idsOfTrack: (id) => [id],

@@ -4,6 +4,8 @@ import { isId, type SongId } from '../../../lib/ids.ts';
 import type { KindDeclaration } from '../../../lib/user-data/kinds.ts';
 import type { Writer } from './writer.ts';
 
+export type ThingIds = Pick<StoredIds, 'all' | 'shown' | 'toStore'>;
+
 export class StoredIds {
   readonly #writer: Writer;
   readonly #followsRenames: boolean;
@@ -41,3 +43,10 @@ export class StoredIds {
     return this.#followsRenames && (id.startsWith('al-') || id.startsWith('ar-'));
   }
 }
+
+/** The ids of bookmarks and finished marks. Unlike a like, one on a book's cue track doesn't hold for the book as it is. */
+export const placeIdsOf = (writer: Writer): ThingIds => ({
+  all: (id) => writer.recordings.placeIds(id as SongId),
+  shown: (id) => writer.recordings.placeIdOf(id as SongId),
+  toStore: async (id) => (await writer.settledRecordings()).idToStore(id as SongId),
+});

@@ -75,6 +75,6 @@ export class PlaylistContents {
     const { recordings } = this.#source.writer;
     const picked = ITEM.readLater(item, 'pickedTrack');
     const isSame = picked !== undefined && recordings.idOf(picked) === recordings.idOf(item.song);
-    return recordings.trackOf(isSame ? picked : this.songOf(item.song));
+    return recordings.playlistTrackOf(isSame ? picked : this.songOf(item.song));
   }
 }

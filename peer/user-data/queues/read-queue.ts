@@ -10,7 +10,7 @@ import { checksumOf, type Cursor, type SessionRecord } from './session-record.ts
 
 export interface ReadQueue {
   readonly queue: Queue;
-  /** Whether the queue is the stored list. If not, an older computer chose its songs. */
+  /** Whether the queue is the stored list. If not, an older computer chose its songs, or it names cue tracks. */
   readonly isListed: boolean;
 }
 

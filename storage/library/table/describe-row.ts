@@ -79,6 +79,7 @@ function flagsOf(entry: Entry, { song, tags, details, excerpt }: FileDescription
   return (
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : 0) |
+    (entry.role ? FLAG[entry.role] : 0) |
     (isReissue ? FLAG.reissue : 0) |
     (entry.places.isDeletedPart ? FLAG.deletedPart : 0) |
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
@@ -169,8 +170,8 @@ function writePictures(columns: Columns, shown: FileDescription, others: readonl
 function writeAlbumClues(columns: Columns, entry: Entry, { tags, details }: FileDescription, album: string): void {
   cells[COLUMN.fileAlbum] = entry.album;
 
-  // A file that a cue sheet splits isn't listed itself. Its tracks have their own entries.
-  const isSplitByCueSheet = entry.state === 'image';
+  // A file that a cue sheet splits isn't listed itself, and neither are the tracks of a book.
+  const isSplitByCueSheet = entry.state === 'image' || entry.role === 'chapter';
   const isAlbumTrack = album !== '' && !isSplitByCueSheet;
   const isInFolder = isAlbumTrack && details.folder !== '';
   cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
@@ -205,7 +206,7 @@ export function describeRow(
 
   // The match decides which entries share a correction, so it must come from the uncorrected tags.
   const isOriginalVague = isVague(original);
-  if (!isOriginalVague) writeMatch(original);
+  if (!isOriginalVague && entry.role !== 'chapter') writeMatch(original);
   const isShownVague = shown === original ? isOriginalVague : isVague(shown);
   cells[COLUMN.flags] =
     flagsOf(entry, shown) | spokenFlagsOf(shown, original) | (isOwn ? FLAG.own : 0) | (isShownVague ? FLAG.vague : 0);

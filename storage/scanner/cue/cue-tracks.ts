@@ -2,10 +2,10 @@
 import { basename } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { plainName } from '../../../lib/music/names.ts';
-import type { FileDescription } from '../../../lib/music/song.ts';
+import { type FileDescription, framesToMs } from '../../../lib/music/song.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { Problem } from '../folders/folder.ts';
-import { describeTracks, framesToMs, tagsInSheet, titleOf } from './describe-tracks.ts';
+import { describeTracks, tagsInSheet, titleOf } from './describe-tracks.ts';
 import { type FolderSheets, missingAudio, type SheetMatch, unusableSheet } from './folder-sheets.ts';
 import { type CueFile, type CueSheet, dividesFiles } from './sheet.ts';
 import { namedBySheet } from './untagged-songs.ts';

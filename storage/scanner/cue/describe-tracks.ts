@@ -6,7 +6,7 @@ import {
   type Loudness,
   NO_DETAILS,
 } from '../../../lib/music/file-details.ts';
-import { CUE_FRAMES_PER_SECOND, type FileDescription, type Tags } from '../../../lib/music/song.ts';
+import { type FileDescription, framesToMs, type Tags } from '../../../lib/music/song.ts';
 import { cleanNumber, cleanText } from '../tags/clean-text.ts';
 import { namesInCredit } from '../tags/credits.ts';
 import { isTrackNumber } from '../tags/guess-tags.ts';
@@ -17,8 +17,6 @@ import { withAudiobookGenre } from '../tags/audiobook-signs.ts';
 import { genresOf } from '../tags/tags.ts';
 import { isNumberedCd } from '../tags/unknown-cd.ts';
 import type { CueFields, CueFile, CueSheet, CueTrack } from './sheet.ts';
-
-export const framesToMs = (frames: number): number => Math.round((frames * 1000) / CUE_FRAMES_PER_SECOND);
 
 /** The discs of an album often share a folder, as "Album CD1.flac" and "Album CD2.flac". */
 const DISC_IN_NAME = /(?<![a-z])(?:cd|dis[ck])[ _.-]?(\d{1,2})(?!\d)/i;

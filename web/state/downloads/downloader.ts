@@ -14,6 +14,7 @@ import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { storeMissingChapters } from './chapters.ts';
+import { withStoredTracks } from './cue-tracks.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { currentList, currentLists, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
@@ -210,10 +211,12 @@ export class Downloader {
     const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
       if (list.playlist && this.owner.outbox.isUnsaved(list.playlist.id)) continue;
-      const latest = await currentLists(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
-        error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
-          ? [{ ...list, isGone: true }]
-          : [list],
+      const latest = await currentLists(followRestore(list, remembered?.playlists), hidden).then(
+        (lists) => lists.map((one) => withStoredTracks(one, list, (id) => this.has(id))),
+        (error: Error) =>
+          error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
+            ? [{ ...list, isGone: true }]
+            : [list],
       );
       if (JSON.stringify(latest) === JSON.stringify([list])) continue;
 
@@ -259,8 +262,8 @@ export class Downloader {
     const chosen = downloadQuality.peek();
     const kbpsMax = chosen === 'original' ? undefined : BITRATES[chosen];
     const wanted = new Map(songsAhead().map((one) => [one.song.id, one]));
-    for (const { songs } of this.lists.peek() ?? [])
-      for (const song of songs) wanted.set(song.id, { song, kbpsMax, isAhead: false });
+    for (const { songs, incoming = [] } of this.lists.peek() ?? [])
+      for (const song of [...songs, ...incoming]) wanted.set(song.id, { song, kbpsMax, isAhead: false });
     return wanted;
   }
 
@@ -310,6 +313,7 @@ export class Downloader {
       this.audio.set(id, await storeSong(wanted, this.owner.store, cancel));
       this.failed.delete(id);
       if (!wanted.isAhead) this.#lyricsDueAt = 0;
+      if (this.lists.peek()?.some(({ incoming }) => incoming?.some((song) => song.id === id))) this.invalidate();
       this.#tabs.postMessage('');
     } catch (error) {
       if (isConnectionLost(error)) this.isBroken.value = true;

@@ -1,6 +1,8 @@
 // Decides where a restored song goes when its stored names are used, which are the paths that it had in music folders.
+import { basename } from 'node:path';
 import type { PeerId } from '../../lib/ids.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
+import { areLikeShelves } from '../../storage/library/spoken/shelves.ts';
 import { folderIdOf } from '../copies/names/own-names.ts';
 
 export interface Destination {
@@ -9,7 +11,7 @@ export interface Destination {
   readonly name?: FileName;
 }
 
-/** Puts the music folder's name before the paths, if its computer has several music folders. */
+/** Puts the music folder's name before the paths, if it was stored. */
 export function withFolder(name: FileName): FileName {
   if (name.folder === '') return name;
   return withPaths(name, (path) => `${name.folder}/${path}`);
@@ -28,10 +30,13 @@ export function withPaths(name: FileName, change: (path: string) => string): Fil
   };
 }
 
-/** Each of a computer's several music folders becomes a subfolder, except for `root` itself. */
+/** Each of a computer's several music folders becomes a subfolder, except for `root` itself. So does one called
+ *  Audiobooks, unless `root` is for books too. */
 export function destinationsIn(root: string, names: readonly FileName[], realRoot: string): Destination[] {
   const folderId = folderIdOf(realRoot);
-  const placed = names.map((name) => (name.folderId === folderId ? name : withFolder(name)));
+  const isRoot = (name: FileName): boolean =>
+    name.folderId === folderId || areLikeShelves(name.folder, basename(realRoot));
+  const placed = names.map((name) => (isRoot(name) ? name : withFolder(name)));
   const byPath = new Map(placed.map((name) => [name.path, name]));
   return names.length === 0 ? [{ root }] : [...byPath.values()].map((name) => ({ root, name }));
 }

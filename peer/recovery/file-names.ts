@@ -1,7 +1,9 @@
 // Names for restored files. They come from tags, so they are made safe for Windows, macOS, Linux and FAT disks alike.
+import { posix } from 'node:path';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import { fromMacSpelling } from '../../storage/backup-disk/backup-index.ts';
+import { type Shelf, shelfFor } from '../../storage/library/spoken/shelves.ts';
 import type { NamingTags } from '../../storage/scanner/scan-file.ts';
 
 /** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
@@ -13,6 +15,8 @@ const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Cs}\p{Co}\p{Cn}\u2028\u2029\u202a-\u202e\
 const WINDOWS_DEVICE = /^(?=(?:con|prn|aux|nul|com[\d¹²³]|lpt[\d¹²³]|conin\$|conout\$) *(?:\.|$))/i;
 
 export interface SongPath {
+  /** The folder above the artist's, for a book or podcast. */
+  readonly shelf?: Shelf | undefined;
   readonly folders: readonly [artist: string, album: string, ...disc: string[]];
   readonly stem: string;
   readonly extension: string;
@@ -52,9 +56,11 @@ export function portableName(original: string): string {
 
 export const portablePath = (path: string): string => path.split('/').map(portableName).join('/');
 
-export const pathText = ({ folders, stem, extension }: SongPath): string => `${folders.join('/')}/${stem}.${extension}`;
+export const pathText = ({ shelf, folders, stem, extension }: SongPath): string =>
+  posix.join(shelf ?? '', ...folders, `${stem}.${extension}`);
 
-/** `Artist/Album/NN Title.ext`. The image of a cue sheet is named after its album.
+/** `Artist/Album/NN Title.ext`, below Audiobooks or Podcasts if it is one. The image of a cue sheet is named after
+ *  its album.
  *  @param tracks the file's cue tracks, if it has any */
 export function songPathOf(file: NamingTags, tracks: readonly FileDescription[]): SongPath {
   const { tags, details } = tracks[0] ?? file;
@@ -63,6 +69,7 @@ export function songPathOf(file: NamingTags, tracks: readonly FileDescription[])
   const number = tags.track > 0 ? `${disc ? `${disc}-` : ''}${String(tags.track).padStart(2, '0')} ` : '';
   const stem = tracks.length > 0 ? `${tags.album}${disc ? ` CD${disc}` : ''}` : number + tags.title;
   return {
+    shelf: shelfFor(tags.genre),
     folders: [safeName(artist, 'Unknown Artist'), safeName(tags.album, 'Unknown Album')],
     stem: safeName(stem, 'Untitled'),
     extension: /^[a-z\d]{1,8}$/.test(file.suffix) ? file.suffix : 'audio',

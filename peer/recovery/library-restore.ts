@@ -5,6 +5,7 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { BookFolders } from './book-folders.ts';
 import type { Destination } from './destinations.ts';
 import { pathText, type SongPath, songPathOf } from './file-names.ts';
 import { NamedFolder } from './named-folder.ts';
@@ -52,6 +53,7 @@ export class LibraryRestore implements RestoreSource {
   readonly #targets = new Map<string, NamedFolder>();
   /** Paths are chosen one at a time, so that a repeated restore numbers files with one name in the same way. */
   readonly #placing = new SerialQueue();
+  readonly #books = new BookFolders();
   /** The songs that their track numbers don't put in order, and whose names therefore begin with other numbers. */
   #unordered: ReadonlyMap<SongId, NumberedDisc> | undefined;
 
@@ -93,14 +95,20 @@ export class LibraryRestore implements RestoreSource {
 
     // `#unordered` lacks the songs that are on no album or belong to a previous network, so their own tags decide.
     const isUnordered = disc !== undefined || source.planned.tags.track === 0 || needsDiscFolder(source.planned);
-    return isUnordered ? [numbered, fromTags] : [fromTags, numbered];
+    // The date in an episode's name counts for more than its track number.
+    const mayHaveDate = fromTags.shelf === 'Podcasts' && source.planned.details.nameNumbers !== undefined;
+    return isUnordered || mayHaveDate ? [numbered, fromTags] : [fromTags, numbered];
   }
 
   async #place(planned: PlannedFile, signal: AbortSignal): Promise<Task | undefined> {
     const source = await this.#sourceOf(planned);
     if (!source) return undefined;
 
-    const [name, ...others] = await this.#pathsOf(planned, source);
+    const paths = await this.#pathsOf(planned, source);
+    const name = this.#books.place(paths[0], source.planned);
+    // Releases up to 0.9 restored books like music.
+    const asMusic = name.shelf ? paths.map((path) => ({ ...path, shelf: undefined })) : [];
+    const others = [...paths.slice(1).map((path) => this.#books.place(path, source.planned)), ...asMusic];
     const place = this.#options.destinationsOf
       ? { path: pathText(name), exists: false }
       : await this.#target(this.#options.to).reserve(name, source.description, others);

@@ -122,8 +122,8 @@ export class NamedFolder {
     return names;
   }
 
-  #stemOf({ folders: [artist, album, ...disc], stem }: SongPath): string {
-    return [this.#spelled(`${this.#spelled(artist)}/${album}`), ...disc, stem].join('/');
+  #stemOf({ shelf, folders: [artist, album, ...disc], stem }: SongPath): string {
+    return [this.#spelled(`${this.#spelled(posix.join(shelf ?? '', artist))}/${album}`), ...disc, stem].join('/');
   }
 
   /** Writes a file, unless it is there already. @throws whatever `open` throws, and the failure of the whole disk */

@@ -19,7 +19,7 @@ export interface FileName {
   readonly computer: PeerId;
   /** A hash of the music folder's path. */
   readonly folderId: string;
-  /** The music folder's own name; empty if its computer has only one. */
+  /** The music folder's own name; empty if its computer has only one, unless that is called Audiobooks or similar. */
   readonly folder: string;
   readonly changedMs: number;
   readonly cover?: SidecarName | null;

@@ -2,12 +2,13 @@
 // places.
 import { createReadStream } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UploadError, uploadFiles, type UploadTransport } from '../../../lib/api/upload-client.ts';
 import { UPLOAD_FILES_MAX } from '../../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson } from '../../../lib/api/uploads.ts';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../../lib/errors.ts';
+import { FOLDERS_BELOW_SHELF_MAX, fromShelf } from '../../../storage/library/spoken/shelves.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { profileOf, type ProfileOptions } from '../../options/profile.ts';
@@ -31,6 +32,14 @@ interface UploadOptions extends ProfileOptions {
 
 interface LocalFile extends OfferedFile {
   readonly onDisk: string;
+}
+
+/** The folders that are sent along with a path. Those from a nearby Audiobooks or Podcasts on may be a book's only sign. */
+function foldersAbove(path: string, areNeighbours: boolean): string[] {
+  const folders = dirname(path).split(sep);
+  const shelved = fromShelf(folders.slice(-FOLDERS_BELOW_SHELF_MAX - 1));
+  // Files from different folders are kept apart, so that each album gets its own cover.
+  return shelved.length > 0 || areNeighbours ? shelved : [basename(dirname(path))];
 }
 
 /** Lists the given files and those in the given folders. A file that links lead to twice is listed once. */
@@ -57,9 +66,8 @@ async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
   }
 
   const paths = typed.map((path) => resolve(path));
-  // Files from different folders are kept apart, so that each album gets its own cover.
   const areNeighbours = new Set(paths.map(dirname)).size === 1;
-  for (const path of paths) await add(path, (areNeighbours ? '' : `${basename(dirname(path))}/`) + basename(path));
+  for (const path of paths) await add(path, [...foldersAbove(path, areNeighbours), basename(path)].join('/'));
   if (files.length === 0) throw new PeerError('NOT_FOUND', 'there are no files to upload');
   return files;
 }

@@ -5,6 +5,7 @@ import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { sidecarIdsOf } from '../../../lib/music/sidecars.ts';
 import { type FileName, parseFileNames } from '../../../storage/cache/file-name.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import { isShelf } from '../../../storage/library/spoken/shelves.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 
 export interface MusicFolders {
@@ -21,9 +22,9 @@ function below(root: string, path: string | undefined): string | undefined {
 }
 
 /** The name that tells a music folder from this computer's others, numbered if several have it. A single folder needs
- *  none. */
+ *  none, unless its name is what makes its files books or podcasts. */
 function folderNameOf(root: string, roots: readonly string[]): string {
-  if (roots.length === 1 || !roots.includes(root)) return '';
+  if (roots.length === 1 || !roots.includes(root)) return isShelf(basename(root)) ? basename(root) : '';
   const nameOf = (path: string): string => basename(path).replace(/^\./, '_') || 'Music';
   const position = roots.filter((other) => nameOf(other) === nameOf(root)).indexOf(root);
   return position === 0 ? nameOf(root) : `${nameOf(root)} (${position + 1})`;

@@ -6,6 +6,7 @@ import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
 import type { CodePage } from '../../../lib/text/code-pages.ts';
+import { fromShelf } from '../../../storage/library/spoken/shelves.ts';
 import { readSheet } from '../../../storage/scanner/cue/folder-sheets.ts';
 import { FolderAudio } from '../../../storage/scanner/cue/sheet-audio.ts';
 import { LYRICS } from '../../../storage/scanner/folders/folder.ts';
@@ -34,8 +35,14 @@ export type Song = Examined & Required<Pick<Examined, 'audio'>>;
 export const isSong = (file: Examined): file is Song => file.audio !== undefined;
 export const folderOf = ({ path }: StagedFile): string => posix.dirname(path);
 
+/** An archive's name says as much as a folder's. If it has folders of its own, only a shelf still counts above them. */
+export function scannedPathOf({ path }: StagedFile): string {
+  const [, outside = '', inside = ''] = /^(?:(.*)\.zip\/)?(.*)$/is.exec(path.replace(/\.zip(?=\/[^/]*$)/i, '')) ?? [];
+  return [...fromShelf(outside.split('/')).slice(0, 1), inside].join('/');
+}
+
 async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePage | undefined): Promise<Examined> {
-  const { path, staged } = file;
+  const { staged } = file;
   if (/\.cue$/i.test(staged)) return { ...file, kind: 'cue' };
   if (DOCUMENT.test(staged)) return { ...file, kind: 'other' };
   if (PICTURE.test(staged) || LYRICS.test(staged)) {
@@ -44,9 +51,7 @@ async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePag
     return { ...file, kind, companion: bytes && idOf(bytes) };
   }
 
-  // For untagged songs, an archive's name says as much as a folder's, unless it has folders of its own.
-  const name = path.replace(/\.zip(?=\/[^/]*$)/i, '').replace(/^.*\.zip\//i, '');
-  const [scanned] = (await pool.run([{ path: staged, name, tagEncoding }])).results;
+  const [scanned] = (await pool.run([{ path: staged, name: scannedPathOf(file), tagEncoding }])).results;
   if (scanned && 'error' in scanned && scanned.error === AWAY.error) throw inboxMissing();
 
   if (scanned && 'description' in scanned)

@@ -2,11 +2,13 @@
 import { basename, parse, posix } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
+import type { Shelf } from '../../../storage/library/spoken/shelves.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
 import { discOfFolder } from '../../../storage/scanner/tags/guess-tags.ts';
 import { DISC, PART, VARIOUS_ARTISTS, withoutGuests } from '../../../storage/scanner/tags/path-words.ts';
 import { safeName, songPathOf } from '../../recovery/file-names.ts';
 import { albumNumberOf, type AlbumSong, withAlbumNumber } from './album-folder.ts';
+import { type AlbumPath, bookPathOf } from './book-folder.ts';
 import { type Examined, folderOf, isSong, type Song } from './examine.ts';
 import { songsOrderedByName } from './kept-names.ts';
 import { type FileName, nameKey, numbered, shortenedAroundNumbers } from './names.ts';
@@ -17,7 +19,9 @@ const CHARACTERS_MAX = { folder: 50, stem: 75 };
 
 /** Songs and the files that belong to them, which go into one folder together. */
 interface Group {
-  readonly folders: readonly string[];
+  readonly folders: AlbumPath;
+  /** Set for a book or podcast. */
+  readonly shelf?: Shelf | undefined;
   readonly files: Map<Examined, FileName>;
   /** A cue sheet names its audio, so a clash is resolved by numbering the folder instead of the files. */
   readonly hasFixedNames: boolean;
@@ -58,6 +62,13 @@ interface Naming extends Pick<Group, 'hasFixedNames'> {
 function groupOf(song: Song, songs: readonly Song[], { hasFixedNames, isOrderedByName }: Naming): Group {
   const { description, tracks } = song.audio;
   const fromTags = songPathOf(description, tracks);
+  const own = ownName(song);
+  const extension = isAudioExtension(own.extension.slice(1)) ? own.extension : `.${fromTags.extension}`;
+
+  const { shelf } = fromTags;
+  if (shelf)
+    return { folders: bookPathOf(song, shelf), shelf, files: new Map([[song, { ...own, extension }]]), hasFixedNames };
+
   const [artist, album] = fromTags.folders;
   const mainArtist = tagsOf(song).albumArtist ? artist : withoutGuests(artist);
   const folders = [isCompilation(song, songs) ? VARIOUS_ARTISTS : mainArtist, album];
@@ -66,16 +77,17 @@ function groupOf(song: Song, songs: readonly Song[], { hasFixedNames, isOrderedB
   const keepsWholeName =
     hasFixedNames || description.details.guessed.some((tag) => tag === 'title' || tag === 'artist');
   const keepsName = keepsWholeName || isOrderedByName;
-  if (keepsName) folders.push(...discFolderOf(song));
 
-  const own = ownName(song);
   const keptStem = keepsWholeName ? own.stem : shortenedAroundNumbers(own.stem, CHARACTERS_MAX.stem);
   const name = {
     stem: keepsName ? keptStem : shortened(fromTags.stem, CHARACTERS_MAX.stem),
-    extension: isAudioExtension(own.extension.slice(1)) ? own.extension : `.${fromTags.extension}`,
+    extension,
   };
   return {
-    folders: folders.map((folder) => shortened(folder, CHARACTERS_MAX.folder)),
+    folders: {
+      album: folders.map((folder) => shortened(folder, CHARACTERS_MAX.folder)),
+      disc: keepsName ? discFolderOf(song) : [],
+    },
     files: new Map([[song, name]]),
     hasFixedNames,
   };
@@ -113,8 +125,8 @@ function groupsOf(files: readonly Examined[]): Set<Group> {
   return new Set(groups.values());
 }
 
-const songsIn = ({ folders, files }: Group): AlbumSong[] =>
-  [...files].flatMap(([song, name]) => (isSong(song) ? { song, folders, name } : []));
+const songsIn = ({ folders, shelf, files }: Group): AlbumSong[] =>
+  [...files].flatMap(([song, name]) => (isSong(song) ? { song, folders, shelf, name } : []));
 
 function splitBy(groups: Iterable<Group>, keyFor: (first: AlbumSong) => string): Group[][] {
   const parts = groupBy(groups, (group) => keyFor(songsIn(group)[0] as AlbumSong));
@@ -124,12 +136,14 @@ function splitBy(groups: Iterable<Group>, keyFor: (first: AlbumSong) => string):
 /** An album is what came from one folder and its disc folders. If track numbers repeat there, years tell albums
  *  apart. */
 function albumsOf(groups: Iterable<Group>): Group[][] {
-  const albums = splitBy(groups, ({ song, folders }) => {
+  const albums = splitBy(groups, ({ song, folders, shelf }) => {
     const source = folderOf(song);
-    const isDisc = DISC.test(posix.basename(source));
-    return JSON.stringify([isDisc ? posix.dirname(source) : source, ...folders.slice(0, 2).map(nameKey)]);
+    const subfolders = shelf ? folders.disc.length : Number(DISC.test(posix.basename(source)));
+    return JSON.stringify([posix.join(source, '../'.repeat(subfolders), '.'), ...folders.album.map(nameKey)]);
   });
   return albums.flatMap((album) => {
+    if (album[0]?.shelf) return [album];
+
     const positions = album.flatMap(songsIn).flatMap(({ song }) => {
       const { album: name, disc, track } = tagsOf(song);
       return name !== '' && track > 0 ? `${folderOf(song)}/${disc}-${track}` : [];
@@ -174,12 +188,14 @@ export async function layOut(
 ): Promise<Map<Examined, Place>> {
   const places = new Places(root);
   const placed = new Map<Examined, Place>();
+  const albumFolders = new Map<Examined, string>();
   const take = async (found: ReadonlyMap<Examined, Place>): Promise<void> => {
     for (const [file, place] of found) {
       await places.take(place, file.staged);
       placed.set(file, place);
     }
   };
+
   // The files that no group takes, such as an album's cover or booklet, are placed last.
   const loose = new Set(files.filter(({ refusal }) => refusal === undefined));
   for (const album of albumsOf(groupsOf(files))) {
@@ -191,22 +207,31 @@ export async function layOut(
       const found = await findPlaces(group, albumNumber, places);
       const songs = [...found.keys()].filter(isSong);
       // A group whose songs the library already has somewhere else is not stored.
-      if (songs.some((song) => !known.has(song) || found.get(song)?.exists)) await take(found);
+      if (songs.some((song) => !known.has(song) || found.get(song)?.exists)) {
+        await take(found);
+        for (const [file, { path }] of found)
+          albumFolders.set(file, path.split('/', group.folders.album.length).join('/'));
+      }
       for (const file of found.keys()) loose.delete(file);
     }
   }
+
   const songs = files.filter(isSong);
   for (const file of loose) {
     const near = songsNear(file, songs);
     const covered = near.filter(
       ({ audio }) => file.companion && audio.description.details.cover?.id === file.companion,
     );
-    const paths = (covered.length > 0 ? covered : near).flatMap((song) => placed.get(song)?.path ?? []);
+    const folders = (covered.length > 0 ? covered : near).flatMap((song) => albumFolders.get(song) ?? []);
     // A loose file is only stored if it belongs to exactly one album.
-    const [album, otherAlbum] = new Set(paths.map((path) => path.split('/', 2).join('/')));
+    const [album, otherAlbum] = new Set(folders);
     if (album === undefined || otherAlbum !== undefined) continue;
     const name = { ...ownName(file), ...(covered.length > 0 && { stem: 'cover' }) };
-    const group = { folders: album.split('/'), files: new Map([[file, name]]), hasFixedNames: false };
+    const group = {
+      folders: { album: album.split('/'), disc: [] },
+      files: new Map([[file, name]]),
+      hasFixedNames: false,
+    };
     await take(await findPlaces(group, 1, places));
   }
   return placed;

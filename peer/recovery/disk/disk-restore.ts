@@ -13,7 +13,7 @@ import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import { withPaths } from '../destinations.ts';
 import { payloadIn } from './backup-copies.ts';
 import { type DiskFile, type DiskSidecar, fromAny } from './disk-file.ts';
-import { countDeleted, filesOf, pathsFor } from './house-files.ts';
+import { countDeleted, filesOf, pathsFor, withoutRepeatedShelf } from './house-files.ts';
 import { chooseHouse, type DiskHouse } from './houses.ts';
 import type { Need } from '../need.ts';
 import { rememberDates } from './restored-dates.ts';
@@ -159,7 +159,7 @@ export class DiskRestore implements RestoreSource {
     await rememberRestored(this.#dataFolder, libraries).catch(() => undefined);
     await noteRestore(this.#dataFolder, { ...this.#plan, house: house.id }).catch(() => undefined);
 
-    const all = await filesOf(house, signal);
+    const all = await this.#files(signal);
     const dates = all.flatMap(({ dateAdded }) => (dateAdded?.[1] ? [dateAdded] : []));
     // The songs matter more than their dates.
     await rememberDates(this.#dataFolder, dates).catch(() => undefined);
@@ -189,6 +189,11 @@ export class DiskRestore implements RestoreSource {
             restore: () => this.#restoreOnlySidecars(file, pathOf(file), signal),
           };
     return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
+  }
+
+  async #files(signal: AbortSignal): Promise<DiskFile[]> {
+    const { house, root } = this.#plan;
+    return (await filesOf(house, signal)).map((file) => withoutRepeatedShelf(file, root));
   }
 
   /** The first file to ask for a name gets it, so files in the index come before unlisted ones. Earlier versions come
@@ -228,7 +233,7 @@ export class DiskRestore implements RestoreSource {
 
   /** A full disk may drop an expired song during the restore, which is no damage. */
   async #reportUnlessExpired(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
-    this.#stillListed ??= filesOf(this.#plan.house, signal).then((files) => new Set(files.map(versionOf)));
+    this.#stillListed ??= this.#files(signal).then((files) => new Set(files.map(versionOf)));
     if (!(await this.#stillListed).has(versionOf(file))) return 'skipped';
     return this.#reportDamaged(path);
   }

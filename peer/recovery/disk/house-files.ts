@@ -1,13 +1,14 @@
 // Lists the files of one house (one library) on a disk, and chooses their paths in a restore. An old disk has folders
 // of copies, a new one has ordinary files and an index, and a half-converted one has both.
-import { join, posix } from 'node:path';
+import { basename, join, posix } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { type IndexedSong, isInMusic } from '../../../storage/backup-disk/entry.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { readStoredCompanion, readStoredFile, type StoredLayout } from '../../../storage/cache/stored-copies.ts';
 import { unavailable } from '../../../storage/files/read-verified.ts';
+import { areLikeShelves } from '../../../storage/library/spoken/shelves.ts';
 import { AlbumFolders } from '../album-folders.ts';
-import { withFolder } from '../destinations.ts';
+import { withFolder, withPaths } from '../destinations.ts';
 import { DiskContents, type DiskSong, pathFromTagsOf } from '../disk-contents.ts';
 import { sidecarFactsOf } from '../sidecars.ts';
 import { hasContentsOf } from '../target-folder.ts';
@@ -110,6 +111,20 @@ export async function filesOf(house: DiskHouse, signal?: AbortSignal): Promise<D
   }
 
   return [indexed, cached, unlisted].flatMap(inOrder);
+}
+
+/** Keeps the books of a music folder called Audiobooks from going into Audiobooks/Audiobooks. */
+export function withoutRepeatedShelf(file: DiskFile, root: string): DiskFile {
+  const shelf = file.names[0]?.folder ?? '';
+  if (!areLikeShelves(shelf, basename(root))) return file;
+
+  const below = (path: string): string => (path.startsWith(`${shelf}/`) ? path.slice(shelf.length + 1) : path);
+  return {
+    ...file,
+    name: below(file.name),
+    names: file.names.map((name) => withPaths(name, below)),
+    sidecars: () => (file.sidecars?.() ?? []).map((sidecar) => ({ ...sidecar, name: below(sidecar.name) })),
+  };
 }
 
 /** Numbers the folders of different albums that want the same one. Deleted songs never displace current ones. */

@@ -21,6 +21,8 @@ interface Result {
   /** Start and end of each track, in frames. */
   readonly ranges: readonly (readonly unknown[])[];
   readonly problems: readonly string[];
+  /** The sheet that is stored for restores. */
+  readonly stored: string | undefined;
 }
 
 /** Writes the files into a new folder and scans one of them. */
@@ -35,6 +37,7 @@ async function scan(t: Test, files: Record<string, Buffer | string>, name = 'Ima
     titles: tracks.map(({ tags }) => tags.title),
     ranges: tracks.map(({ excerpt }) => [excerpt?.startFrames, excerpt?.endFrames]),
     problems: cue?.problems.map(({ path, reason }) => `${basename(path)} ${reason}`) ?? [],
+    stored: cue?.sheetBytes && Buffer.from(cue.sheetBytes).toString(),
   };
 }
 
@@ -211,8 +214,8 @@ t.test('a sheet names an untagged track, as a guess, and never overrules a tag',
   );
   const named = (tags: FixtureTags): Promise<Result> => scan(t, { 'Rip.cue': sheet, 'Image.flac': image(tags) });
 
-  const { whole, tracks, problems } = await named({});
-  t.same([tracks, problems], [[], []]);
+  const { whole, tracks, problems, stored } = await named({});
+  t.same([tracks, problems, stored], [[], [], sheet]);
   t.has(whole.tags, { title: 'Tern', album: 'Harbour', albumArtist: 'Nora Feld', track: 2, year: 1998 });
   t.same(whole.details.artists, ['Nora Feld', 'Bo Tamm']);
   t.same(whole.details.guessed, ['title', 'artist', 'album', 'albumArtist', 'track', 'year']);

@@ -1,5 +1,5 @@
 // Finds the folder that stands for a book or show. Only the scanner sees paths, so it announces the folder's id.
-import { genreOfFolder } from '../../scanner/tags/audiobook-signs.ts';
+import { genreOfFolder } from './signs.ts';
 import { DISC, GENERIC_FOLDERS, keyBeforeBrackets, MIXED_FOLDERS } from '../../scanner/tags/path-words.ts';
 
 /** A book may be called "1984", so only a show has subfolders for years. */

@@ -2,7 +2,7 @@
 // Podcasts. It may be a file's only sign, and the folder below it may be all that joins the files of a book or show.
 import { type AddedGenre, isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { hasBackupName } from '../../disks/backup-root.ts';
-import { genreOfFolder } from '../../scanner/tags/audiobook-signs.ts';
+import { genreOfFolder } from './signs.ts';
 
 export type Shelf = `${AddedGenre}s`;
 

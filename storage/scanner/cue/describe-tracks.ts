@@ -13,7 +13,7 @@ import { isTrackNumber } from '../tags/guess-tags.ts';
 import { isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM } from '../tags/path-words.ts';
 import { loudness } from '../tags/tag-gains.ts';
 import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
-import { withAudiobookGenre } from '../tags/audiobook-signs.ts';
+import { withAudiobookGenre } from '../../library/spoken/signs.ts';
 import { genresOf } from '../tags/tags.ts';
 import { isNumberedCd } from '../tags/unknown-cd.ts';
 import type { CueFields, CueFile, CueSheet, CueTrack } from './sheet.ts';

@@ -6,7 +6,7 @@ import { isSame } from '../../../lib/music/fold.ts';
 import { genresIn } from '../../../lib/music/genre-list.ts';
 import type { Tags } from '../../../lib/music/song.ts';
 import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
-import { genreOfSigns, namesOfBook, withAudiobookGenre } from './audiobook-signs.ts';
+import { genreOfSigns, namesOfBook, withAudiobookGenre } from '../../library/spoken/signs.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import { distinct, NativeTags, SLASHED, type TagNames, tagNames, WITHOUT_ENCODING } from './native-tags.ts';

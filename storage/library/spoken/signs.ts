@@ -10,9 +10,9 @@ import {
   isPodcastGenre,
 } from '../../../lib/playback/resumable.ts';
 import { hasBackupName } from '../../disks/backup-root.ts';
-import { cleanText } from './clean-text.ts';
-import { type NativeTags, tagNames } from './native-tags.ts';
-import { keyBeforeBrackets } from './path-words.ts';
+import { cleanText } from '../../scanner/tags/clean-text.ts';
+import { type NativeTags, tagNames } from '../../scanner/tags/native-tags.ts';
+import { keyBeforeBrackets } from '../../scanner/tags/path-words.ts';
 
 export interface AudiobookSigns {
   /** The file's path below its music folder. */

@@ -37,9 +37,16 @@ export const UNRELATED: SongRelations = {
   storedIds: (id) => [id],
   chapterOf: () => undefined,
   chaptersOf: () => [],
-  placeIdOf: (id) => id,
-  placeIds: (id) => [id],
-  playlistTrackOf: (id) => id,
+  // These three only differ from the general rules for chapters.
+  placeIdOf(id) {
+    return this.idOf(id);
+  },
+  placeIds(id) {
+    return this.storedIds(id);
+  },
+  playlistTrackOf(id) {
+    return this.trackOf(id);
+  },
   idToStore: (id) => id,
   trackOf: (id) => id,
   idsOfTrack: (id) => [id],

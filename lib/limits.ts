@@ -225,9 +225,9 @@ export const TAG_CHARACTERS_MAX = 512;
 export const TAG_VALUES_MAX = 16;
 /** Conductors, performers, producers and so on of one song: enough for a big band. */
 export const CONTRIBUTORS_MAX = 32;
-/** The chapters of one file. They share a register with its tags, so their titles are shortened to fit. */
-export const CHAPTERS_BYTES_MAX = 6 * KiB;
-/** This many chapters fit without titles. */
+/** Chapters leave this much of a file's register free for later additions: former ids, pictures, and its deletion. */
+export const HOLDING_GROWTH_BYTES = 640;
+/** The chapters of one file share a register with its tags. This many fit with a number as their title. */
 export const CHAPTERS_MAX = 600;
 /** Albums that a file was on before, two for each change where no tag names the album's artist. */
 export const FORMER_ALBUMS_MAX = 8;

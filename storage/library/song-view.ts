@@ -95,15 +95,22 @@ function withSharedPictures(holdings: readonly Holding[]): readonly Holding[] {
   });
 }
 
-/** Releases up to 0.5 describe the same audio without its chapters. */
+/** Earlier releases describe the same audio without its chapters, or the same file with titles that were cut alike. */
 function withSharedChapters(holdings: readonly Holding[]): readonly Holding[] {
-  const hasChapters = ({ description }: Holding): boolean => description.details.chapters.length > 0;
-  const chapters = holdings.find(hasChapters)?.description.details.chapters;
-  if (chapters === undefined) return holdings;
+  if (holdings.length <= 1) return holdings;
+  const titlesIn = ({ details }: FileDescription): number => new Set(details.chapters.map(({ title }) => title)).size;
+  const fullestFirst = holdings
+    .map(({ description }) => description)
+    .filter(({ details }) => details.chapters.length > 0)
+    .sort((a, b) => titlesIn(b) - titlesIn(a) || (b.details.chaptersLeftOut ?? 0) - (a.details.chaptersLeftOut ?? 0));
+
   return holdings.map((holding) => {
-    if (hasChapters(holding)) return holding;
     const { description } = holding;
-    return { ...holding, description: { ...description, details: { ...description.details, chapters } } };
+    const fullest = fullestFirst.find(({ file }) => file === description.file) ?? fullestFirst[0];
+    if (fullest === undefined || fullest === description) return holding;
+    const { chapters, chaptersLeftOut } = fullest.details;
+    const details = { ...description.details, chapters, ...(chaptersLeftOut && { chaptersLeftOut }) };
+    return { ...holding, description: { ...description, details } };
   });
 }
 

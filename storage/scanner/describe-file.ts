@@ -6,7 +6,7 @@ import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { fileIdOf } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { withBookDetails } from '../library/spoken/book-details.ts';
-import { chaptersOf } from './chapters/chapters.ts';
+import { chaptersOf, withChaptersThatFit } from './chapters/chapters.ts';
 import type { SongCovers } from './covers/folder-covers.ts';
 import { dolbyChannels } from './formats/layout-mp4.ts';
 import type { FileHashes } from './hash-file.ts';
@@ -101,5 +101,6 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
       ...(nameNumbers.length > 0 && { nameNumbers }),
     },
   };
-  return { ...description, details: withBookDetails(tags, description.details, () => bookTagsOf(texts.native)) };
+  const details = withBookDetails(tags, description.details, () => bookTagsOf(texts.native));
+  return withChaptersThatFit({ ...description, details });
 }

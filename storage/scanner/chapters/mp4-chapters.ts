@@ -1,11 +1,11 @@
 // Reads the chapters of an MP4 file. Apple's programs write them as a text track, and others as Nero's `chpl` box.
-import { CHAPTERS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { CONTAINER_PARTS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Chapter } from '../../../lib/music/extended-tags.ts';
 import { readUnicode } from '../../../lib/text/unicode.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
 import { bodiesAt } from '../formats/layout-mp4.ts';
 
-/** Enough for the longest `chpl` box, and for the sample tables of all chapters that are kept. */
+/** Enough for the longest `chpl` box, and for the sample tables of all chapters that are read. */
 const BOX_BYTES_MAX = 72 * 1024;
 const NERO_UNITS_PER_MS = 10_000;
 
@@ -29,7 +29,7 @@ function sampleTimes(table: Tables): number[] {
   const times = [0];
   for (let at = 0; at < runs.length; at += 2) {
     const [count = 0, duration = 0] = runs.slice(at, at + 2);
-    for (let i = 0; i < count && times.length < CHAPTERS_MAX; i++) times.push((times.at(-1) ?? 0) + duration);
+    for (let i = 0; i < count && times.length < CONTAINER_PARTS_MAX; i++) times.push((times.at(-1) ?? 0) + duration);
   }
   return times;
 }
@@ -47,7 +47,7 @@ function sampleOffsets(table: Tables): number[] {
   let run = 0;
   for (const [index, start] of chunks.entries()) {
     if (runs[run + 3] === index + 1) run += 3;
-    const end = Math.min(offsets.length + (runs[run + 1] ?? 0), count, CHAPTERS_MAX);
+    const end = Math.min(offsets.length + (runs[run + 1] ?? 0), count, CONTAINER_PARTS_MAX);
     for (let at = start; offsets.length < end; at += commonSize || (sizes[offsets.length - 1] ?? 0)) offsets.push(at);
   }
   return offsets;

@@ -1,7 +1,9 @@
 // Reads the tags of Matroska and WebM files. music-metadata maps only a few of them, and misreads those that ffmpeg
 // writes, so they are translated into Vorbis comments, whose names they mostly share.
 import type { IFormat, IPicture } from 'music-metadata';
+import type { Chapter } from '../../../lib/music/extended-tags.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
+import { matroskaChapters } from '../chapters/matroska-chapters.ts';
 import type { Fields } from '../formats/ebml.ts';
 import { ID, readSegment, type Segment, TRACK_TYPE, tracksOf } from '../formats/matroska.ts';
 
@@ -151,6 +153,7 @@ export interface MatroskaTags {
   readonly flacHead: Buffer;
   readonly pictures: IPicture[];
   readonly format: Partial<IFormat>;
+  readonly chapters: Chapter[];
 }
 
 /** @param options.at the offset of the EBML header */
@@ -159,11 +162,12 @@ export function matroskaTags(
   { at, payload }: { readonly at: number; readonly payload: Range },
 ): MatroskaTags {
   const segment = readSegment(source, { at, clustersEnd: payload.end });
-  if (segment === undefined) return { flacHead: asFlacHead([]), pictures: [], format: {} };
+  if (segment === undefined) return { flacHead: asFlacHead([]), pictures: [], format: {}, chapters: [] };
   const [track] = tracksOf(segment, TRACK_TYPE.audio);
   return {
     flacHead: asFlacHead(commentsIn(segment, track)),
     pictures: picturesIn(segment),
     format: track ? formatOf(track) : {},
+    chapters: matroskaChapters(segment),
   };
 }

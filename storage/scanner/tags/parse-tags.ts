@@ -34,7 +34,8 @@ function blobOf(source: ByteSource, { start, type }: { readonly start: number; r
 export interface ParsedTags {
   /** The lyrics in an ID3v2 tag that is not at the start of the file. */
   readonly lyricsFrames?: Id3v2['lyrics'];
-  readonly id3Chapters?: readonly Chapter[];
+  /** The chapters in an ID3v2 tag or a Matroska segment. */
+  readonly chapters?: readonly Chapter[];
   readonly format: Partial<IFormat>;
   /** The normalised fields, regardless of tag format. */
   readonly common: Partial<IAudioMetadata['common']>;
@@ -97,7 +98,7 @@ function genreOfCode(code: string): Promise<string | undefined> {
 /** Adds what the parser misreads or skips in an ID3v2 tag. */
 async function withId3v2(parsed: ParsedTags, id3v2: Id3v2, decode: ParseOptions['decode']): Promise<ParsedTags> {
   const genre = await id3Genres(parsed, (parsed.id3v2 ?? id3v2.written(decode)).texts, genreOfCode);
-  return { id3Chapters: id3v2.chapters(decode), ...parsed, ...(genre && { common: { ...parsed.common, genre } }) };
+  return { chapters: id3v2.chapters(decode), ...parsed, ...(genre && { common: { ...parsed.common, genre } }) };
 }
 
 /** The ID3v2 tag at the end of a DSF file needs the same repairs as one at the start of an MP3. */
@@ -116,9 +117,9 @@ async function parseDsf({ source, layout }: ParsedFile, { start, decode }: Parse
 }
 
 async function parseMatroska({ source, layout }: ParsedFile, start: number): Promise<ParsedTags> {
-  const { flacHead, pictures, format } = matroskaTags(source, { at: start, payload: layout.payload });
+  const { flacHead, pictures, format, chapters } = matroskaTags(source, { at: start, payload: layout.payload });
   const { common, native } = await parse(bufferSource(flacHead), { container: 'flac', start: 0 });
-  return { format, native, common: { ...common, picture: [...pictures, ...(common.picture ?? [])] } };
+  return { format, native, chapters, common: { ...common, picture: [...pictures, ...(common.picture ?? [])] } };
 }
 
 /**

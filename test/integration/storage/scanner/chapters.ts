@@ -13,7 +13,13 @@ t.test('an audiobook or a mix is one song with its three chapters', { skip }, as
     ({ startMs, title }) => `[CHAPTER]\nTIMEBASE=1/1000\nSTART=${startMs}\nEND=${startMs + 60_000}\ntitle=${title}\n`,
   );
   const common = '-v error -f lavfi -i anullsrc=r=8000:cl=mono:d=180 -f ffmetadata -i - -map 0 -map_chapters 1';
-  const files = { 'Book.m4b': [], 'Apple.m4b': ['-movflags', 'disable_chpl'], 'Mix.mp3': [], 'Mix.opus': [] };
+  const files = {
+    'Book.m4b': [],
+    'Apple.m4b': ['-movflags', 'disable_chpl'],
+    'Mix.mp3': [],
+    'Mix.opus': [],
+    'Mix.mka': ['-c:a', 'flac'],
+  };
   for (const [name, options] of Object.entries(files)) {
     const path = join(folder, name);
     execFileSync('ffmpeg', [...common.split(' '), ...options, path], { input: `;FFMETADATA1\n${sections.join('')}` });

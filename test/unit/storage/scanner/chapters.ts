@@ -1,13 +1,16 @@
-// Chapters in ID3v2 tags, Vorbis comments and MP4 files.
+// Chapters in ID3v2 tags, OverDrive's markers, Vorbis comments and MP4 files, and how they fit into a register.
 import t from 'tap';
-import { CHAPTERS_MAX } from '../../../../lib/limits.ts';
+import { CHAPTERS_MAX, FORMER_ALBUMS_MAX } from '../../../../lib/limits.ts';
+import type { FileDetails } from '../../../../lib/music/file-details.ts';
 import { decodeHolding, encodeHolding } from '../../../../lib/music/song.ts';
 import { type PeerId, randomId } from '../../../../lib/ids.ts';
 import { mergeSong } from '../../../../storage/library/song-view.ts';
 import { bufferSource } from '../../../../storage/scanner/byte-source.ts';
+import { withChaptersThatFit } from '../../../../storage/scanner/chapters/chapters.ts';
 import { mp4Chapters } from '../../../../storage/scanner/chapters/mp4-chapters.ts';
 import { mp3 } from '../../../fixtures/audio.ts';
 import { id3WithChapters, MARKS, uint32s } from '../../../fixtures/music/chapters.ts';
+import { frame, latin1, tag } from '../../../fixtures/music/id3v2-frames.ts';
 import { flacFile, scannerIn, wavWithId3 } from '../../../fixtures/music/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
@@ -44,11 +47,92 @@ t.test('chapters leave the id and title alone, and win over a description from a
   t.strictSame(song?.shown.description.details.chapters, TWO);
 });
 
-t.test('a long list loses the ends of its titles before it loses chapters', async (t) => {
-  const many = Array.from({ length: 700 }, (_, startMs) => ({ startMs, title: '森'.repeat(90) }));
-  const hundred = await read(id3WithChapters(4, many.slice(0, 100)), audio);
-  t.same([hundred.length, hundred[99]?.title], [100, `${'森'.repeat(15)}…`]);
-  t.equal((await read(id3WithChapters(4, many), audio)).length, CHAPTERS_MAX);
+const numbered = (count: number, title: (n: number) => string): string[] =>
+  Array.from({ length: count }, (_, i) => title(i + 1));
+
+/** Chapters that start this late take the most room. */
+const lateChapters = (titles: readonly string[]) => titles.map((title, i) => ({ startMs: 100_000 * (i + 1), title }));
+const plain = await scan('plain.mp3', audio);
+
+function announced(titles: readonly string[], details: Partial<FileDetails> = {}): FileDetails {
+  const chapters = lateChapters(titles);
+  const file = withChaptersThatFit({ ...plain, details: { ...plain.details, ...details, chapters } });
+  return decodeHolding(file, encodeHolding(file)).details;
+}
+const shortened = (titles: readonly string[]): string[] => announced(titles).chapters.map(({ title }) => title);
+
+t.test('titles that fit stay whole', async (t) => {
+  const titles = numbered(365, (n) => `Chapter ${n}`);
+  t.strictSame(shortened(titles), titles);
+});
+
+t.test('titles that are too long lose what they share', async (t) => {
+  const days = numbered(365, (n) => `Book One, Part Two, Day ${n}`).map((title, startMs) => ({ startMs, title }));
+  t.strictSame(
+    (await read(id3WithChapters(4, days), audio)).map(({ title }) => title),
+    numbered(365, (n) => `Day ${n}`),
+  );
+  t.strictSame(shortened(['Пролог', ...numbered(130, (n) => `Книга первая, часть вторая, глава ${n}`)]), [
+    'Пролог',
+    ...numbered(130, (n) => `глава ${n}`),
+  ]);
+  t.strictSame(
+    shortened(numbered(365, (n) => `Day ${n} - A Year of Quiet Mornings`)),
+    numbered(365, (n) => `Day ${n}`),
+  );
+  t.strictSame(
+    shortened(numbered(365, (n) => `森林里的漫长故事第${n}章`)),
+    numbered(365, (n) => `${n}`),
+  );
+});
+
+t.test('titles that are still too long are cut, and keep what tells them apart', async (t) => {
+  const books = ['Deuteronomy of the Hills', 'Lamentations of the Sea', 'Chronicles from Afar', 'Proverbs at Dusk'];
+  const cut = shortened(books.flatMap((book) => numbered(90, (n) => `${book} ${n}`)));
+  t.equal(new Set(cut).size, 360);
+  t.match([cut[11], cut[359]], [/^Deuter\w*…12$/, /^Prover\w*…90$/]);
+  t.match(shortened(Array<string>(100).fill('森'.repeat(90)))[99], /^森{15,}…$/);
+});
+
+t.test('chapters that do not fit are counted, also beside long tags', async (t) => {
+  const titles = numbered(700, (n) => `Chapter ${n}`);
+  const { chapters, chaptersLeftOut } = announced(titles);
+  t.same([chapters.length, chapters.at(-1)?.title, chaptersLeftOut], [CHAPTERS_MAX, '600', 100]);
+
+  const crowded = announced(titles, { composers: numbered(10, (n) => `${n}`.padEnd(500, 'x')) });
+  t.ok(crowded.chapters.length > 200 && crowded.chapters.length < CHAPTERS_MAX);
+  t.equal(crowded.chapters.length + (crowded.chaptersLeftOut ?? 0), 700);
+});
+
+t.test('the chapters stay when the register grows later', async (t) => {
+  const details = announced(numbered(300, (n) => `${n}`.repeat(30)));
+  const ids = numbered(FORMER_ALBUMS_MAX, () => randomId());
+  const artistPicture = { id: randomId(), place: 'tags' } as const;
+  const grown = { ...details, formerAlbums: ids, formerArtists: ids, artistPicture };
+  const gone = { ...plain, details: grown, goneAtMs: 2 ** 41, successor: plain.song };
+  t.strictSame(decodeHolding(gone, encodeHolding(gone)).details.chapters, details.chapters);
+});
+
+t.test('of two readings of one file, the one whose titles differ is shown', async (t) => {
+  const newer = { ...plain, details: announced(numbered(700, (n) => `Chapter ${n}`)) };
+  const older = { ...plain, details: announced(Array<string>(CHAPTERS_MAX).fill('')) };
+  const holdings = [older, newer].map((description) => ({ origin: randomId<PeerId>(), description }));
+  const song = mergeSong(plain.song, holdings, { self: randomId<PeerId>(), copies: new Map() });
+  t.strictSame(song?.shown.description.details, newer.details);
+});
+
+t.test("OverDrive's markers are chapters, however long their list is", async (t) => {
+  const marker = (name: string, time: string): string => `<Marker><Name>${name}</Name><Time>${time}</Time></Marker>`;
+  const loan = (xml: string) => read(tag(3, [frame(3, 'TXXX', latin1(`OverDrive MediaMarkers\0${xml}`))]), audio);
+  const broken = marker('Late', '75:00.000') + marker('Never', 'soon') + '<Marker><Name>No time</Name></Marker>';
+  const markers = marker('Ebb &amp; Flow', '0:00.000') + broken.repeat(9) + marker(' Salt & Sand', '0:00.500');
+
+  t.strictSame(await loan(`<Markers>${markers}</Markers>`), [
+    { startMs: 0, title: 'Ebb & Flow' },
+    { startMs: 500, title: 'Salt & Sand' },
+  ]);
+  t.equal((await loan(`<Markers>${markers}<Marker><Na`)).length, 2);
+  for (const xml of ['', 'no XML', '</Marker><<&#x110000;<!']) t.strictSame(await loan(xml), []);
 });
 
 const box = (name: string, ...parts: Buffer[]): Buffer =>

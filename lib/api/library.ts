@@ -3,7 +3,7 @@ import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from 
 import { albumId, artistId, count, genreId, id, originalsOn, profile, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
-import { SongSchema } from './songs.ts';
+import { chapters, SongSchema } from './songs.ts';
 
 const coverId = { ...nullable(id), description: 'Cover ID, for /api/covers/{id}; null if there is no cover' };
 const sortName = { ...text, description: 'Sort name as tagged, such as "Abel, Zora"' };
@@ -121,6 +121,9 @@ const AlbumPageSchema = object(
 );
 export type AlbumPageJson = Infer<typeof AlbumPageSchema>;
 
+const FileChaptersSchema = object({ id, chapters });
+export type FileChaptersJson = Infer<typeof FileChaptersSchema>;
+
 const ArtistPageSchema = object({
   artist: ArtistSchema,
   albums: { ...albums, description: 'Albums by this artist, sorted by year' },
@@ -186,6 +189,12 @@ export const libraryRoutes = {
     audience: 'listener',
     params: input({ id: albumId }),
     response: AlbumPageSchema,
+  },
+  'GET /api/albums/:id/chapters': {
+    summary: 'List the chapters in all files of a book or album',
+    audience: 'listener',
+    params: input({ id: albumId }),
+    response: object({ files: array(FileChaptersSchema, { description: 'The songs that have chapters, in order' }) }),
   },
   'GET /api/artists': {
     summary: 'List artists by name (paginated)',

@@ -105,7 +105,15 @@ const optionalSongFields = {
 export const SongSchema = object(songFields, optionalSongFields);
 export type SongJson = Infer<typeof SongSchema>;
 
-const chapters = array(object({ startMs: count, title: text }), {
+const ChapterSchema = object(
+  { startMs: count, title: text },
+  {
+    leftOut: { ...count, description: 'If a file has too many chapters: how many more play as part of this last one' },
+  },
+);
+export type ChapterJson = Infer<typeof ChapterSchema>;
+
+export const chapters = array(ChapterSchema, {
   description: 'Chapters in order; absent if the song has none. A title may be empty.',
 });
 

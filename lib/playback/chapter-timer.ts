@@ -2,7 +2,7 @@
 // chapter and not a time, so it is right at any speed.
 import type { Chapter } from '../music/extended-tags.ts';
 import type { Millis } from '../time.ts';
-import { nextChapterMs } from './steps.ts';
+import { nextChapterMs } from './chapters.ts';
 
 /** A position that is reported this close to the expected one is no jump. */
 const DRIFT_MS: Millis = 2_000;

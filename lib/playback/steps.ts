@@ -3,14 +3,13 @@
 import type { Chapter } from '../music/extended-tags.ts';
 import type { EntryList, Listed } from '../music/queue-edits.ts';
 import type { Millis } from '../time.ts';
+import { nextChapterMs } from './chapters.ts';
 import { areOneBook, isSpoken, type Recording } from './resumable.ts';
 
 export const STEP_BACK_MS: Millis = 15_000;
 export const STEP_FORWARD_MS: Millis = 30_000;
 /** After this long, Previous restarts the current song or chapter. */
 const RESTART_MS: Millis = 3_000;
-/** A player may land slightly before the chapter that it was sent to, which still counts as that chapter. */
-const LANDING_MS: Millis = 500;
 
 export type Step = { readonly kind: 'next' | 'previous' } | { readonly kind: 'by'; readonly ms: Millis };
 
@@ -25,15 +24,13 @@ export interface StepContext<Entry extends Listed> {
   readonly positionMs: Millis;
   /** The chapters of the current file. They only count in a book. */
   readonly chapters: readonly Chapter[];
+  /** The chapters of the entry before it. */
+  readonly chaptersBefore: readonly Chapter[];
   /** The entries that are next and previous in the queue, if any. */
   readonly nextIndex: number | undefined;
   readonly previousIndex: number | undefined;
   readonly recordingOf: (entry: Entry) => Recording | undefined;
 }
-
-/** Undefined in a file's last chapter. */
-export const nextChapterMs = (chapters: readonly Chapter[], positionMs: Millis): Millis | undefined =>
-  chapters.find(({ startMs }) => startMs > positionMs + LANDING_MS)?.startMs;
 
 /** @returns undefined if there is nowhere to go */
 export function destinationOf<Entry extends Listed>(step: Step, context: StepContext<Entry>): Destination | undefined {
@@ -57,9 +54,17 @@ export function destinationOf<Entry extends Listed>(step: Step, context: StepCon
   if (movesBySeconds) return movedBy(-STEP_BACK_MS, context);
   // A station has no start to return to.
   const isAtStart = positionMs <= RESTART_MS || recording === undefined;
-  if (isAtStart && previousIndex !== undefined) return { kind: 'chosen', index: previousIndex };
+  if (isAtStart && previousIndex !== undefined) return backTo(previousIndex, context);
   const chapter = chapters.findLast(({ startMs }) => startMs < positionMs - RESTART_MS);
   return { kind: 'position', index, positionMs: chapter?.startMs ?? 0 };
+}
+
+/** Previous leads from the start of a book's file to the last chapter of the file before it. */
+function backTo<Entry extends Listed>(index: number, context: StepContext<Entry>): Destination {
+  const from = context.list.index;
+  const isInBook = index === from - 1 && areOneBook(recordingAt(index, context), recordingAt(from, context));
+  const last = isInBook ? context.chaptersBefore.at(-1) : undefined;
+  return last ? { kind: 'position', index, positionMs: last.startMs } : { kind: 'chosen', index };
 }
 
 function recordingAt<Entry extends Listed>(index: number, context: StepContext<Entry>): Recording | undefined {

@@ -15,13 +15,14 @@ export type Press = 'next' | 'previous' | 'toggle';
 
 export interface PressContext extends QueueMoment {
   readonly rules: QueueRules;
-  /** The chapters of the current file. They are only loaded for a press. */
+  /** The chapters of the current file and of the one before it. They are only loaded for a press. */
   readonly chapters?: readonly Chapter[];
+  readonly chaptersBefore?: readonly Chapter[];
 }
 
 /** @throws PeerError NOT_FOUND */
 export function updateFor(press: Press, queue: Queue, moment: PressContext): QueueUpdate & { readonly cause?: Cause } {
-  const { now, lengthOf, places, rules, chapters = [] } = moment;
+  const { now, lengthOf, places, rules, chapters = [], chaptersBefore = [] } = moment;
   const { positionMs, playing } = positionAt(queue, now, lengthOf);
   if (press === 'toggle') return { playing: !playing };
 
@@ -31,6 +32,7 @@ export function updateFor(press: Press, queue: Queue, moment: PressContext): Que
       list: queue,
       positionMs,
       chapters,
+      chaptersBefore,
       nextIndex: nextIndexIn(queue, rules, { isAsked: true }),
       previousIndex: previousIndex(queue, playableIn(queue, rules)),
       recordingOf: ({ song }) => places.recordingOf(song),

@@ -160,10 +160,12 @@ export class Remote {
       const rules = skipRulesOf(owner.who.profile, people, library);
       let changes: readonly QueueChange[] = [];
       let chapters: readonly Chapter[] = [];
+      let chaptersBefore: readonly Chapter[] = [];
       const loadChapters = async (): Promise<void> => {
         const all = this.#queuesOf(people, { now: this.#options.now(), lengthOf, places });
         const own = all.find(({ profile, device }) => profile === owner.who.profile && device === owner.device);
         chapters = own ? await this.chaptersIn(own.queue) : [];
+        chaptersBefore = own ? await this.chaptersIn({ ...own.queue, index: own.queue.index - 1 }) : [];
       };
 
       const decide = (lamport: Lamport): readonly QueueChange[] => {
@@ -175,6 +177,7 @@ export class Remote {
           nameOf: people.profiles.nameOf,
           first,
           chapters,
+          chaptersBefore,
           borrowers,
           isBySomeoneElse,
         };

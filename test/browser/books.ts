@@ -1,5 +1,6 @@
 // Books and podcasts in the web app. Each part also runs on its own.
 import './app-parts/audiobooks.ts';
+import './app-parts/book-chapters.ts';
 import './app-parts/book-pages.ts';
 import './app-parts/book-player.ts';
 import './app-parts/book-series.ts';

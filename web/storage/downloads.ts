@@ -4,8 +4,7 @@ import type { AlbumJson } from '../../lib/api/library.ts';
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import type { MixJson } from '../../lib/api/recommendations.ts';
 import type { Output } from '../../lib/api/request.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
-import type { Chapter } from '../../lib/music/extended-tags.ts';
+import type { ChapterJson, SongJson } from '../../lib/api/songs.ts';
 import { reopening } from './reopening.ts';
 
 /** An album, a playlist, a mix or Liked Songs. */
@@ -54,7 +53,7 @@ interface Kinds {
   /** Empty while the lyrics have yet to be looked up. */
   readonly lyrics: Blob;
   /** Empty for a recording that has none. */
-  readonly chapters: readonly Chapter[];
+  readonly chapters: readonly ChapterJson[];
   readonly liked: readonly string[];
   readonly remembered: Remembered;
   readonly wishlist: Output<'GET /api/wishlist'>;

@@ -9,6 +9,7 @@ import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
+import { chaptersJsonOf } from '../../library/chapters.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
 import { type Caller, readableProfile } from '../auth/viewers.ts';
 
@@ -89,6 +90,14 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
     const splitInto = library.albumsUnder(params.id).map(({ id }) => id);
     return { ...page, ...(otherVersions.length > 0 && { otherVersions }), ...(splitInto.length > 1 && { splitInto }) };
+  },
+
+  'GET /api/albums/:id/chapters': async ({ params, core }) => {
+    const { library, catalog } = await core.session();
+    const ids = found(await library.album(params.id), 'album').tracks.map(({ id }) => id as SongId);
+    const songs = await catalog.songs(ids);
+    const files = ids.map((id, i) => ({ id, chapters: chaptersJsonOf(songs[i]) }));
+    return { files: files.filter(({ chapters }) => chapters.length > 0) };
   },
 
   'GET /api/artists': async ({ query, core }) => {

@@ -4,6 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { songRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { isStationId } from '../../../lib/playback/station-id.ts';
+import { chaptersJsonOf } from '../../library/chapters.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
@@ -31,7 +32,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
   'GET /api/songs/:id': async ({ params, core }) => {
     const song = found(await core.songs.get(params.id), 'song');
     const held = await (await core.session()).catalog.songStartingWith(song.id);
-    const chapters = held?.shown.description.details.chapters ?? [];
+    const chapters = chaptersJsonOf(held);
     return chapters.length > 0 ? { ...song, chapters } : song;
   },
 

@@ -12,6 +12,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { ONE_FILE_BOOK, oneFileBook } from '../../fixtures/music/book-files.ts';
+import { chapteredBook } from '../../fixtures/music/book-shelf.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -119,6 +120,36 @@ t.test('in a book', async (t) => {
     for (const speed of ['3', 'fast'])
       t.match(await attempt(`control speed ${speed}`), { code: 2, stderr: /0.75 and 2/ });
   });
+});
+
+t.test("a book's files have their chapters in one list, and previous goes back through all of them", async (t) => {
+  const where = await home(t);
+  const many = Array.from({ length: 602 }, (_, i) => `Day ${i + 1}`);
+  const longParts = await chapteredBook('Seasons', [['Thaw', 'Flood'], [], []], 60_000);
+  const lastPart = (await chapteredBook('Seasons', [[], [], many], 100))['Seasons/3.mp3'] as Buffer;
+  await fill(where.music, { ...longParts, 'Seasons/3.mp3': lastPart });
+  const peer = await settledPeer(t, where);
+  const { value: songs } = await until(
+    'all is scanned',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length === 3,
+  );
+  const ids = [1, 2, 3].map((n) => songs.find(({ title }) => title === `Seasons ${n}`)?.id);
+
+  const caller = new Caller(peer);
+  const { files } = (await caller.ask('GET /api/albums/:id/chapters', { params: { id: songs[0]?.albumId } })).json;
+  t.strictSame(
+    files.map(({ id }: { id: string }) => id),
+    [ids[0], ids[2]],
+  );
+  t.strictSame(files[1].chapters.at(-1), { startMs: 59_900, title: 'Day 600', leftOut: 2 });
+
+  await openKitchen(peer, caller);
+  const body = { songs: ids, index: 1, positionMs: 0, playing: false, devices: [KITCHEN] };
+  await caller.ask('POST /api/queues/:person/:id', { params: QUEUE, body });
+  await caller.ask('POST /api/control', { body: { action: 'previous' } });
+  t.match(await queueOf(caller), { index: 0, positionMs: 60_000 });
 });
 
 /** Calls one of the guide's `rest_command`s, as Home Assistant does. @returns the HTTP status */

@@ -27,6 +27,7 @@ function after(step: Step, files: readonly (Recording | undefined)[], from: stri
     list: { entries: files.map((_, id) => ({ id, isAdded: false })), index },
     positionMs: seconds * 1_000,
     chapters,
+    chaptersBefore: chapters,
     nextIndex: index + 1 < files.length ? index + 1 : undefined,
     previousIndex: index > 0 ? index - 1 : undefined,
     recordingOf: ({ id }) => files[id],
@@ -53,7 +54,10 @@ t.test('a book moves by chapter, and then by file', async (t) => {
   t.equal(after(NEXT, ONE_FILE, '0@400', CHAPTERS), undefined);
   t.equal(after(PREVIOUS, PARTS, '1@450', CHAPTERS), '1@400');
   t.equal(after(PREVIOUS, PARTS, '1@402', CHAPTERS), '1@200');
-  t.equal(after(PREVIOUS, PARTS, '1@2', CHAPTERS), 'chosen 0');
+  t.equal(after(PREVIOUS, PARTS, '1@2', CHAPTERS), '0@400', 'to the last chapter of the file before');
+  t.equal(after(PREVIOUS, PARTS, '1@2'), 'chosen 0');
+  t.equal(after(PREVIOUS, EPISODES, '1@2', CHAPTERS), 'chosen 0');
+  t.equal(after(NEXT, PARTS, '1@10', CHAPTERS.slice(1)), '1@400', 'an opening belongs to the first chapter');
   t.equal(after(NEXT, EPISODES, '0@10'), 'follows 1');
 });
 

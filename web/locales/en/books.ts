@@ -5,6 +5,9 @@ export const books = {
   count: counted({ one: 'book', other: 'books' }),
   chapters: counted({ one: 'chapter', other: 'chapters' }),
   episodes: counted({ one: 'episode', other: 'episodes' }),
+  inPart: (part: number, title: string): string => `Part ${part} · ${title}`,
+  chaptersLeftOut: (chapters: string): string =>
+    `A file has too many chapters, so the list leaves out ${chapters}, but the whole book plays.`,
   episodeList: 'Episodes',
   continue: 'Continue',
   playAgain: 'Play again',

@@ -5,6 +5,9 @@ export const books: Texts['books'] = {
   count: counted({ one: 'libro', other: 'libros' }),
   chapters: counted({ one: 'capítulo', other: 'capítulos' }),
   episodes: counted({ one: 'episodio', other: 'episodios' }),
+  inPart: (part, title) => `Parte ${part} · ${title}`,
+  chaptersLeftOut: (chapters) =>
+    `Un archivo tiene demasiados capítulos, así que la lista omite ${chapters}, pero el libro se reproduce entero.`,
   episodeList: 'Episodios',
   continue: 'Continuar',
   playAgain: 'Volver a escuchar',

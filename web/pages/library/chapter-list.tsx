@@ -2,16 +2,17 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { AlbumPageJson } from '../../../lib/api/library.ts';
+import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { openMenu } from '../../components/menu.tsx';
+import { titleOf } from '../../components/names.ts';
 import { calendarDay } from '../../locales/format.ts';
 import { books as words } from '../../locales/later-texts.ts';
 import { common, player, songMenu } from '../../locales/texts.ts';
-import { isPlaying } from '../../state/player/now.ts';
+import { current, isPlaying } from '../../state/player/now.ts';
 import { seek, toggle } from '../../state/player/player.ts';
 import { playBook } from '../../widgets/library/album-play.ts';
 import { type BookProgress, listeningMs } from '../../state/library/book-progress.ts';
@@ -29,11 +30,12 @@ interface ChapterListProps extends AlbumPageJson {
   readonly progress: BookProgress;
 }
 
-function play({ song, startMs, isCurrent }: Chapter, { album, tracks, progress }: ChapterListProps): void {
+function play({ song, startMs, isCurrent, isWholeFile }: Chapter, { album, tracks, progress }: ChapterListProps): void {
   if (isCurrent && progress.isLoaded) return toggle();
 
-  const seconds = isCurrent || startMs === undefined ? undefined : startMs / 1000;
-  if (seconds === undefined || !progress.isLoaded) return playBook(album, tracks, { song, seconds });
+  const seconds = isCurrent || isWholeFile ? undefined : startMs / 1000;
+  const isInPlayer = progress.isLoaded && song.id === current.peek()?.id;
+  if (seconds === undefined || !isInPlayer) return playBook(album, tracks, { song, seconds });
 
   seek(seconds);
   if (!isPlaying.peek()) toggle();
@@ -56,11 +58,18 @@ function detailOf({ song, durationMs, heardMs, isFinished }: Chapter, { areEpiso
   );
 }
 
+function openFileMenu(event: MouseEvent, song: TrackJson, { tracks, progress }: ChapterListProps): void {
+  const isFinished = progress.parts[tracks.indexOf(song)]?.isFinished ?? false;
+  openMenu(event, titleOf(song), songMenuOf([song], finishedItems([song], isFinished, tracks)));
+}
+
 function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
-  const { song, title, number, startMs, isFinished } = chapter;
+  const { song, title, number, isWholeFile, isFirstInFile, isFinished } = chapter;
   const { isBegun, isLoaded } = list.progress;
   const isCurrent = chapter.isCurrent && isBegun;
   const icon = isCurrent ? (isLoaded && isPlaying.value ? 'pause' : 'play') : isFinished ? 'check' : undefined;
+  // The menu of a book in one file is the one at the top of the page.
+  const standsForFile = isWholeFile || (isFirstInFile && list.tracks.length > 1);
 
   return (
     <div key={number} role="listitem" class={`chapter ${isFinished ? 'finished' : ''}`} aria-current={isCurrent}>
@@ -68,19 +77,17 @@ function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
       <button type="button" onClick={({ detail: clicks }) => clicks < 2 && play(chapter, list)}>
         <span class="number soft small">{icon ? <Icon name={icon} /> : number}</span>
         <b class="cut" dir="auto">
-          {startMs === undefined && <SongMark song={song} />}
+          {standsForFile && <SongMark song={song} />}
           {title}
         </b>
         {detailOf(chapter, list.progress)}
       </button>
-      {startMs === undefined && (
+      {standsForFile && (
         <IconButton
           icon="more"
-          label={songMenu.moreAbout(title)}
+          label={songMenu.moreAbout(titleOf(song))}
           aria-haspopup="menu"
-          onClick={(event) =>
-            openMenu(event, title, songMenuOf([song], finishedItems([song], isFinished, list.tracks)))
-          }
+          onClick={(event) => openFileMenu(event, song, list)}
         />
       )}
     </div>

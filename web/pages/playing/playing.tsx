@@ -19,7 +19,6 @@ import { openMenu } from '../../components/menu.tsx';
 import { goBack } from '../../components/navigate.ts';
 import { number } from '../../locales/format.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
-import { Chapters, useChapters } from '../../widgets/player/lyrics.tsx';
 import { isStreaming, useIsDemo } from '../../widgets/player/source.tsx';
 import './playing.css';
 import './phone.css';
@@ -34,6 +33,7 @@ import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { followSwipe } from '../../components/swipe.ts';
 import { isAutoplayed, placeInSource } from '../../state/player/queue.ts';
+import { Chapters, useChapters } from './chapters.tsx';
 import { SongLyrics } from './song-lyrics.tsx';
 import { matches } from '../../components/media-query.ts';
 
@@ -201,7 +201,7 @@ export function Playing() {
       </section>
       <section class="playing-lyrics" aria-label={lyricsLabel}>
         {/* Hidden lyrics can't scroll, so the key makes them find the current line when they appear. */}
-        {chapters && <Chapters key={`${view} ${song.id}`} chapters={chapters} />}
+        {chapters && <Chapters key={`${view} ${chapters.book?.album.id ?? song.id}`} {...chapters} />}
         {!chapters && mayHaveLyrics && (
           <SongLyrics key={`${view} ${song.id}`} song={song} isOpen={areLyricsOpen} onLoad={setHasLyrics} />
         )}

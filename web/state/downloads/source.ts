@@ -11,6 +11,7 @@ import { isConnected } from '../../api/connection.ts';
 import { changes, userDataChanged } from '../../api/live.ts';
 import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges } from '../../api/offline.ts';
 import { progressOf } from '../library/book-progress.ts';
+import { storedChapters } from './chapters.ts';
 import type { Downloader } from './downloader.ts';
 import { StoredLibrary } from './library/library.ts';
 import { listenerOf } from './library/listener.ts';
@@ -33,6 +34,10 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
     const list = await store.get('wishlist', '');
     return list && new Response(JSON.stringify({ ...list, ...filterWishlist(list.albums, queryOf(path)) }));
   }
+
+  const [, albumId = ''] = /^\/api\/albums\/([\w-]+)\/chapters$/.exec(path) ?? [];
+  if (library.album(albumId))
+    return new Response(JSON.stringify({ files: await storedChapters(library.tracksOf(albumId), store) }));
 
   // Without downloads, an empty library would only hide that the computers are out of reach.
   const route = library.lists.size > 0 && routeFor(path);

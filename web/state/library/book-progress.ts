@@ -23,8 +23,8 @@ export const onlyBooks = (albums: readonly AlbumJson[]): AlbumJson[] =>
 /** The time that it takes to hear this much of a book. Every time left is shown at the listener's speed. */
 export const listeningMs = (ms: number): number => ms / bookSpeed.value;
 
-/** Pages follow whole seconds. Rounding up keeps the start of a chapter inside that chapter. */
-const playedMs = computed(() => Math.ceil(position.value) * 1000);
+/** Pages follow whole seconds. The start of a chapter still counts as that chapter when it is rounded down. */
+const playedMs = computed(() => Math.round(position.value) * 1000);
 
 /** The saved progress, moved on to what is playing. A component that calls this follows both. */
 export function progressOf(songs: readonly SongJson[]): BookProgress {

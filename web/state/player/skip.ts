@@ -2,7 +2,7 @@
 import { previousIndex } from '../../../lib/playback/next.ts';
 import { destinationOf, type Step, STEP_BACK_MS, STEP_FORWARD_MS } from '../../../lib/playback/steps.ts';
 import { toRecording } from './bookmarks.ts';
-import { chapters } from './chapters.ts';
+import { chapters, chaptersBefore } from './chapters.ts';
 import { queue, repeat, secondsNow } from './now.ts';
 import { isSkipped } from './playable.ts';
 import { jumpTo, jumpToPlace } from './player.ts';
@@ -17,6 +17,7 @@ function take(step: Step): void {
     list,
     positionMs: secondsNow() * 1000,
     chapters: chapters.peek(),
+    chaptersBefore: chaptersBefore.peek(),
     nextIndex: indexAfter(list, repeat.peek(), { isAsked: true, isSkipped }),
     previousIndex: previousIndex(list, ({ song }) => !isSkipped(song)),
     recordingOf: ({ song }) => (song.isStation ? undefined : toRecording(song)),

@@ -11,6 +11,8 @@ import type { Holding } from './song-view.ts';
 export interface FilePlaces {
   /** A short hash of each folder, sorted and joined by spaces. */
   readonly folders: string;
+  /** The ids of the folders that stand for a book or show, sorted. */
+  readonly ownFolders: readonly string[];
   /** The numbers in the file's name, joined by spaces. Empty if no computer has reported any. */
   readonly nameNumbers: string;
   /** Whether the entry is a deleted part, such as one of an audiobook. The remaining parts look like the same song, and
@@ -33,6 +35,7 @@ export function placesOf(files: readonly FileDescription[], holdings: readonly H
     .filter(({ description }) => files.some((file) => isSameFile(file, description)))
     .map((holding) => ({
       folder: folderHashOf(holding),
+      own: holding.description.details.hasOwnFolder && holding.description.details.folder,
       numbers: holding.description.details.nameNumbers?.join(' ') ?? '',
     }));
 
@@ -40,10 +43,11 @@ export function placesOf(files: readonly FileDescription[], holdings: readonly H
   places.sort((a, b) => (`${a.folder} ${a.numbers}` < `${b.folder} ${b.numbers}` ? -1 : 1));
 
   const folders = [...new Set(places.map(({ folder }) => folder))].join(' ').trim();
+  const ownFolders = [...new Set(places.flatMap(({ own }) => own ?? []))].sort();
   // Releases up to 0.8 don't report the numbers, so the first holding may lack them.
   const nameNumbers = places.find(({ numbers }) => numbers !== '')?.numbers ?? '';
   // A deletion records `wasPart` for the audio rather than for one file, so the record of any of its files counts.
   const isDeletedPart = files.every(isGone) && holdings.some(({ description }) => description.wasPart);
 
-  return { folders, nameNumbers, isDeletedPart };
+  return { folders, ownFolders, nameNumbers, isDeletedPart };
 }

@@ -3,7 +3,8 @@
 import type { LibrarySong } from '../album-artist-genre.ts';
 import { splitDisc } from '../../../lib/music/names.ts';
 import { type AlbumId, albumIdOfKey, albumKeyOf } from '../names.ts';
-import { joinedAlbumsIn } from '../spoken/joined-folder.ts';
+import type { JoinedAlbum } from '../spoken/joined-folder.ts';
+import { SpokenFolders } from '../spoken/shared-folders.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { SongTable } from '../table/song-table.ts';
 import { positionCellsOf } from '../track-order.ts';
@@ -15,8 +16,8 @@ import { tracksOf } from './tracks.ts';
 export class Grouping {
   readonly #table: SongTable;
   readonly #onTrack: (encodings: readonly LibrarySong[]) => void;
-  // These five sets hold the keys of the groups that `regroup` has yet to work on.
-  readonly #spokenFolders = new Set<number>();
+  readonly #spokenFolders: SpokenFolders;
+  // These four sets hold the keys of the groups that `regroup` has yet to work on.
   readonly #folders = new Set<number>();
   /** Values of `albumAndYear`. */
   readonly #namesakes = new Set<number>();
@@ -28,6 +29,7 @@ export class Grouping {
   constructor(table: SongTable, onTrack: (encodings: readonly LibrarySong[]) => void) {
     this.#table = table;
     this.#onTrack = onTrack;
+    this.#spokenFolders = new SpokenFolders(table);
   }
 
   /** Notes a new entry for `regroup`, unless it is the whole file of a cue sheet. An entry with no album and only
@@ -42,7 +44,7 @@ export class Grouping {
 
   /** Marks the groups that an entry is in as changed. `added` needs the same for a new entry. */
   removing(song: LibrarySong): void {
-    this.#spokenFolders.add(song.cell(COLUMN.spokenFolder));
+    this.#spokenFolders.touch(song);
     this.#folders.add(song.cell(COLUMN.folder));
     this.#namesakes.add(song.cell(COLUMN.albumAndYear));
     this.#albums.add(song.cell(COLUMN.albumKey));
@@ -51,7 +53,7 @@ export class Grouping {
 
   /** Groups whatever has changed. Yields the number of entries after each group, so the caller can take breaks. */
   *regroup(): Generator<number> {
-    for (const folder of drain(this.#spokenFolders)) yield this.#joinSpoken(folder);
+    for (const joined of this.#spokenFolders.joins()) yield this.#joinSpoken(joined);
     for (const folder of drain(this.#folders)) {
       const songs = this.#table.having('folder', folder);
       for (const [song, credit] of albumCreditsIn(songs)) {
@@ -88,12 +90,8 @@ export class Grouping {
   }
 
   /** Joins the files of a book's or show's folder. The later steps leave those alone. @returns the number of entries */
-  #joinSpoken(folder: number): number {
-    const songs = this.#table.having('spokenFolder', folder);
-    const joined = joinedAlbumsIn(songs);
-
-    for (const song of songs) {
-      const album = joined.get(song);
+  #joinSpoken(joined: ReadonlyMap<LibrarySong, JoinedAlbum | undefined>): number {
+    for (const [song, album] of joined) {
       const name = this.#table.columns.texts.numberOf(album?.name ?? '');
       const credit = this.#numberOf(album?.credit ?? ownAlbumCredit(song));
       if (name === song.cell(COLUMN.joinedName) && (name === 0 || credit === song.cell(COLUMN.albumCredit))) continue;
@@ -102,7 +100,7 @@ export class Grouping {
       this.#move(song, credit);
       this.#folders.add(song.cell(COLUMN.folder));
     }
-    return songs.length;
+    return joined.size;
   }
 
   #setFolderCredit(song: LibrarySong, credit: number): void {

@@ -57,11 +57,13 @@ function bookOf(parts: readonly Row[]): JoinedAlbum | undefined {
   return { name: mostUsedBy(tagged, differIn(tagged, ownNameOf) ? bookNameOf : ownNameOf), credit: creditOf(tagged) };
 }
 
-/** Files without an album belong to the folder's book, unless it has several. */
+/** Files without an album belong to the folder's book, unless it has several. An M4B is named after its own title
+ *  instead (signs.ts), because the folder may be its author's. */
 function partsByBook<T extends Row>(files: readonly T[]): (readonly T[])[] {
   const keyOf = (song: T): string => plainName(bookNameOf(song));
   const [only, another] = new Set(files.filter(isTagged).map(keyOf));
-  const books = groupBy(files, (song) => (another === undefined ? only : undefined) ?? keyOf(song));
+  const mayJoin = (song: T): boolean => another === undefined && song.albumTags.name !== song.title;
+  const books = groupBy(files, (song) => (mayJoin(song) ? only : undefined) ?? keyOf(song));
 
   return [...books.values()].map((songs) => {
     const wholeBooks = wholeBooksAmong(songs);

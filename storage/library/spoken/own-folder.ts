@@ -35,6 +35,9 @@ export function ownFolderOf(name: string, { isEpisode }: { readonly isEpisode: b
   if (isNumbered && isOwnFolder(names.at(-3)))
     return { isOwn: true, isInSubfolder: true, disc, name: names.toSpliced(-2, 1).join('/') };
 
+  // A year directly in Podcasts holds the episodes of any show.
+  if (isEpisode && YEAR.test(folder)) return { isOwn: false, isInSubfolder: false, disc: 0, name };
+
   // The scanner gives a folder such as "CD2" the id of the one above it.
   return { isOwn: isOwnFolder(names.at(DISC.test(folder) ? -3 : -2)), isInSubfolder: false, disc: 0, name };
 }

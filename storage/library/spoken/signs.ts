@@ -33,8 +33,8 @@ const AUDIOBOOK_MEDIA_KIND = 2;
 const PODCAST_MEDIA_KIND = 21;
 /** Apple's flag in ID3v2 and MP4, and the one that Audiobookshelf writes. */
 const PODCAST_FLAG = tagNames('PCST PCS PODCAST');
-/** Libation writes this. A plain ASIN is no sign, because music albums have one too. */
-const AUDIBLE_ID = tagNames('AUDIBLE_ASIN');
+/** Libation and OverDrive write these. A plain ASIN is no sign, because music albums have one too. */
+const BOOK_TAGS = tagNames('AUDIBLE_ASIN OVERDRIVE_MEDIAMARKERS');
 const RELEASE_TYPES: ReadonlySet<string> = new Set(['audiobook', 'audio drama'].map(keyOf));
 const COMMON_GENRES: ReadonlySet<string> = new Set(COMMON_AUDIOBOOK_GENRES.map(plainName));
 
@@ -84,7 +84,7 @@ export function genreOfSigns(signs: AudiobookSigns): AddedGenre | undefined {
   const isAudiobook =
     /\.m4b$/i.test(name) ||
     mediaKind === AUDIOBOOK_MEDIA_KIND ||
-    native.first(AUDIBLE_ID) !== '' ||
+    native.first(BOOK_TAGS) !== '' ||
     releaseTypes.some((type) => RELEASE_TYPES.has(keyOf(type))) ||
     genres.some(isGenreOfBooksOnly);
   return isAudiobook ? 'Audiobook' : genreOfFolders(signs);

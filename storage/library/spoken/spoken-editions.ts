@@ -7,6 +7,7 @@ import { areSameTrack, CANDIDATES_MAX } from '../grouping/same-recording.ts';
 import { isInMergedAlbum } from '../grouping/versions.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
+import { linkedFoldersOf } from './shared-folders.ts';
 import { wholeBookMarkOf, wholeBooksAmong } from './whole-books.ts';
 
 export interface SpokenEdition<T> {
@@ -51,7 +52,8 @@ function readingsInFolder<T extends Row>(songs: readonly T[]): (readonly T[])[] 
 function byReading<T extends Row>(parts: readonly T[]): (readonly T[])[] {
   if (new Set(parts.map(narratorsOf).filter(Boolean)).size < 2) return [parts];
 
-  const folders = [...groupBy(parts, (song) => song.cell(COLUMN.spokenFolder) || song.cell(COLUMN.folder)).values()];
+  const folderOf = linkedFoldersOf(parts);
+  const folders = [...groupBy(parts, (song) => folderOf(song) || song.cell(COLUMN.folder)).values()];
   const readings = folders.flatMap(readingsInFolder).map((songs) => {
     const voices = [...groupBy(songs, narratorsOf)].flatMap(([narrators, [song]]) => (narrators ? [song] : []));
     return { songs, voices: voices.slice(0, CANDIDATES_MAX) };
@@ -66,11 +68,12 @@ function byReading<T extends Row>(parts: readonly T[]): (readonly T[])[] {
 
 /** Puts each of a book's own folders into the first edition that has a file of it. Its track numbers may repeat. */
 function withWholeFolders<T extends Row>(editions: readonly (readonly T[])[]): T[][] {
-  const editionOfFolder = new Map<number, number>();
+  const folderOf = linkedFoldersOf(editions.flat());
+  const editionOfFolder = new Map<string, number>();
   const placed = editions.flatMap((songs, edition) =>
     songs.map((song) => {
-      const folder = song.cell(COLUMN.spokenFolder);
-      if (folder !== 0 && !editionOfFolder.has(folder)) editionOfFolder.set(folder, edition);
+      const folder = folderOf(song);
+      if (folder !== '' && !editionOfFolder.has(folder)) editionOfFolder.set(folder, edition);
       return { song, edition: editionOfFolder.get(folder) ?? edition };
     }),
   );

@@ -102,11 +102,12 @@ function spokenFlagsOf({ tags: { album, genre }, details }: FileDescription, ori
 }
 
 /** Files whose album was edited or merged by hand leave the others in their folder. */
-function spokenFolderOf(shown: FileDescription & ManualGrouping, original: FileDescription): string {
-  const { tags, details, edition } = shown;
-  if (!details.hasOwnFolder || tags.album === '' || !tags.genre.some(isAudiobookGenre) || mergeKeyOf(edition))
+function spokenFoldersOf(entry: Entry, shown: FileDescription & ManualGrouping, original: FileDescription): string {
+  const { tags, edition } = shown;
+  if (entry.state === 'image' || tags.album === '' || !tags.genre.some(isAudiobookGenre) || mergeKeyOf(edition))
     return '';
-  return `${details.folder} ${tags.album === original.tags.album ? '' : plainName(tags.album)}`;
+  const edited = tags.album === original.tags.album ? '' : hashOf(plainName(tags.album));
+  return entry.places.ownFolders.map((folder) => `${folder} ${edited}`).join('\n');
 }
 
 /** Writes the size, length and quality of the audio, and which part of which file it is. */
@@ -220,7 +221,7 @@ export function describeRow(
   cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
 
   writeAlbumClues(columns, entry, shown, album);
-  if (entry.state !== 'image') cells[COLUMN.spokenFolder] = columns.texts.numberOf(spokenFolderOf(shown, original));
+  cells[COLUMN.spokenFolders] = columns.texts.numberOf(spokenFoldersOf(entry, shown, original));
 
   cells[COLUMN.longAlbum] = longNameCell('album', { original, shown });
   cells[COLUMN.longArtist] = longNameCell('artist', { original, shown });

@@ -37,9 +37,10 @@ t.test('the release types audiobook and audio drama make a book', async (t) => {
   t.strictSame(await genresOf('a.flac', { RELEASETYPE: 'album; live' }), []);
 });
 
-t.test("Audible's id makes a book, and a podcast's flag an episode, in every kind of tag", async (t) => {
+t.test("Audible's id or OverDrive's markers make a book, and a podcast's flag an episode, in every kind of tag", async (t) => {
   const cases = [
     ['AUDIBLE_ASIN', 'B0TIDE0001', ['Audiobook']],
+    ['OverDrive MediaMarkers', '<Markers/>', ['Audiobook']],
     ['podcast', '1', ['Podcast']],
     ['podcast', '0', []],
     ['ASIN', 'B0TIDE0001', []],

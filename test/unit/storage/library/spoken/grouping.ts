@@ -9,7 +9,7 @@ import { fingerprintsOf } from '../../../../../storage/library/replaced-tags.ts'
 import { splitPart } from '../../../../../storage/library/spoken/part-numbers.ts';
 import { inPlayingOrder } from '../../../../../storage/library/track-order.ts';
 import { type Fields, flacFile, scannerIn } from '../../../../fixtures/music/tagged-files.ts';
-import { deleted, libraryWith, putFiles } from '../../../../fixtures/parts/library.ts';
+import { deleted, file, libraryWith, putFiles } from '../../../../fixtures/parts/library.ts';
 
 const CHAPTERS = { CHAPTER001: '0:00:00.000', CHAPTER002: '0:00:00.100' };
 const ARTIST = 'Ona Quill';
@@ -235,7 +235,7 @@ await shelve(
   episodes(inShow, (i) => ({ ALBUM: 'ABCD'[i]! })),
   [`${ARTIST}: A,B,C,D`],
 );
-for (const folder of ['Podcasts', 'gPodder/Downloads', '']) {
+for (const folder of ['Podcasts', 'Podcasts/2024', 'gPodder/Downloads', '']) {
   await shelve(
     `episodes directly in ${folder || 'a music folder'} go by their tags`,
     episodes(
@@ -245,6 +245,39 @@ for (const folder of ['Podcasts', 'gPodder/Downloads', '']) {
     ['Laugh Hour: A,B', 'Night Desk: C,D'],
   );
 }
+
+/** A later copy of a file, which is the one that the library shows. */
+const copyIn = (folder: string, one: FileDescription): FileDescription => ({
+  ...one,
+  details: { ...one.details, folder, changedMs: one.details.changedMs + 1 },
+});
+for (const [claim, { descriptions }, copied, expected] of [
+  ['half of a book', weir, weir.descriptions.slice(2), ['The Weir: 1.1,1.2,2.1,2.2']],
+  ['an episode with odd tags', changing, changing.descriptions.slice(1, 2), SHOW],
+] as const) {
+  const all = [...descriptions, ...copied.map((one) => copyIn('elsewhere', one))];
+  for (const files of [all, all.toReversed()])
+    t.strictSame(shelfOf(libraryWith(files)), expected, `a copy of ${claim} takes nothing out of its folder`);
+}
+
+const others = await scanned(
+  episodes(
+    () => 'Podcasts/Laugh Hour',
+    (i) => ({ TITLE: 'WXYZ'[i]!, ALBUM: 'Laugh Hour' }),
+  ),
+);
+const forTheCar = [changing.descriptions[0]!, others[0]!].map((one) => copyIn('car', one));
+t.strictSame(
+  shelfOf(libraryWith([...changing.descriptions, ...others, ...forTheCar])),
+  ['Laugh Hour: W,X,Y,Z', ...SHOW],
+  'a folder with copies from two shows joins neither',
+);
+
+const loose = [
+  file('Lamp', { album: 'Lamp', genre: ['Audiobook'], folder: ARTIST, hasOwnFolder: true }),
+  file('Gale', { album: 'Gale', genre: ['Audiobook'], folder: ARTIST, hasOwnFolder: true, guessed: ['album'] }),
+];
+t.strictSame(shelfOf(libraryWith(loose)), ['Gale: Gale', 'Lamp: Lamp'], "an M4B doesn't join its author's other book");
 
 const subtitled = await shelve(
   'subtitles stay out of the titles of books, while songs keep their versions',

@@ -50,6 +50,22 @@ function showOf(episodes: readonly Row[]): JoinedAlbum | undefined {
   return { name, credit };
 }
 
+/** A folder such as "To listen" has several shows. Publishers change the album or the artist, but rarely both, so
+ *  episodes are another show if they share an album and an artist that the most used album doesn't have. */
+function episodesByShow<T extends Row>(episodes: readonly T[]): (readonly T[])[] {
+  const tagged = episodes.filter(isTagged);
+  if (!differIn(tagged, ownNameOf)) return [episodes];
+
+  const artistOf = (song: T): string => plainName(ownAlbumCredit(song).text);
+  const albums = groupBy(tagged, ownNameOf);
+  const hosts = new Set(albums.get(mostUsedBy(tagged, ownNameOf))?.map(artistOf));
+  const others = [...albums.values()].filter(
+    (some) => some.length > 1 && new Set(some.map(artistOf)).size === 1 && !hosts.has(artistOf(some[0])),
+  );
+  const apart = new Set(others.flat());
+  return [episodes.filter((song) => !apart.has(song)), ...others];
+}
+
 /** Undefined if the files have one album name, because their artists are then inferred as those of music are. */
 function bookOf(parts: readonly Row[]): JoinedAlbum | undefined {
   if (!differIn(parts, ownNameOf)) return undefined;
@@ -72,9 +88,12 @@ function partsByBook<T extends Row>(files: readonly T[]): (readonly T[])[] {
 }
 
 function joinsAmong<T extends Row>(songs: readonly T[]): (readonly [T, JoinedAlbum | undefined])[] {
-  const episodes = songs.filter((song) => song.is('episode'));
+  const shows = episodesByShow(songs.filter((song) => song.is('episode')));
   const books = partsByBook(songs.filter((song) => !song.is('episode')));
-  const albums = [[episodes, showOf(episodes)] as const, ...books.map((parts) => [parts, bookOf(parts)] as const)];
+  const albums = [
+    ...shows.map((episodes) => [episodes, showOf(episodes)] as const),
+    ...books.map((parts) => [parts, bookOf(parts)] as const),
+  ];
   return albums.flatMap(([some, album]) => some.map((song) => [song, album] as const));
 }
 

@@ -37,25 +37,28 @@ t.test('the release types audiobook and audio drama make a book', async (t) => {
   t.strictSame(await genresOf('a.flac', { RELEASETYPE: 'album; live' }), []);
 });
 
-t.test("Audible's id or OverDrive's markers make a book, and a podcast's flag an episode, in every kind of tag", async (t) => {
-  const cases = [
-    ['AUDIBLE_ASIN', 'B0TIDE0001', ['Audiobook']],
-    ['OverDrive MediaMarkers', '<Markers/>', ['Audiobook']],
-    ['podcast', '1', ['Podcast']],
-    ['podcast', '0', []],
-    ['ASIN', 'B0TIDE0001', []],
-  ] as const;
-  for (const [name, value, genres] of cases) {
-    const files = {
-      'a.flac': flacFile({ [name]: value }),
-      'a.m4a': mp4File({ [`----:${name}`]: value }),
-      '3.mp3': await id3File(3, { [`TXXX:${name}`]: value }),
-      '4.mp3': await id3File(4, { [`TXXX:${name}`]: value }),
-    };
-    for (const [path, bytes] of Object.entries(files))
-      t.strictSame((await scan(path, bytes)).tags.genre, genres, `${name}=${value} in ${path}`);
-  }
-});
+t.test(
+  "Audible's id or OverDrive's markers make a book, and a podcast's flag an episode, in every kind of tag",
+  async (t) => {
+    const cases = [
+      ['AUDIBLE_ASIN', 'B0TIDE0001', ['Audiobook']],
+      ['OverDrive MediaMarkers', '<Markers/>', ['Audiobook']],
+      ['podcast', '1', ['Podcast']],
+      ['podcast', '0', []],
+      ['ASIN', 'B0TIDE0001', []],
+    ] as const;
+    for (const [name, value, genres] of cases) {
+      const files = {
+        'a.flac': flacFile({ [name]: value }),
+        'a.m4a': mp4File({ [`----:${name}`]: value }),
+        '3.mp3': await id3File(3, { [`TXXX:${name}`]: value }),
+        '4.mp3': await id3File(4, { [`TXXX:${name}`]: value }),
+      };
+      for (const [path, bytes] of Object.entries(files))
+        t.strictSame((await scan(path, bytes)).tags.genre, genres, `${name}=${value} in ${path}`);
+    }
+  },
+);
 
 t.test("Apple's marks make an episode", async (t) => {
   const audio = await mp3({ seconds: 0.2 });

@@ -246,6 +246,16 @@ for (const folder of ['Podcasts', 'Podcasts/2024', 'gPodder/Downloads', '']) {
   );
 }
 
+const mixed = episodes(
+  () => 'Podcasts/To listen',
+  (i) => (i < 2 ? { ALBUM: 'Laugh Hour', ARTIST: 'Bo Lund' } : { ALBUM: 'Night Desk', ARTIST }),
+);
+t.strictSame(
+  shelfOf(libraryWith(await scanned(mixed))),
+  ['Laugh Hour: A,B', 'Night Desk: C,D'],
+  'shows with other albums and artists stay apart in one folder',
+);
+
 /** A later copy of a file, which is the one that the library shows. */
 const copyIn = (folder: string, one: FileDescription): FileDescription => ({
   ...one,

@@ -6,6 +6,7 @@ import { type FileDescription, framesToMs, type Tags } from '../../../lib/music/
 import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { albumsOfTags, artistIdOf, creditedArtists } from '../names.ts';
+import { withBookDetails } from './book-details.ts';
 
 /** A sheet and a file's own chapters may give the same start a little differently. */
 const SAME_START_MS: Millis = 1_000;
@@ -77,7 +78,7 @@ export function describeCueBook(file: FileDescription, tracks: SheetTracks): Fil
     musicBrainz: { ...file.details.musicBrainz, artists: isFirstArtist ? musicBrainz.artists : [] },
     sort: { ...sort, title: file.details.sort.title },
   };
-  return { ...file, tags, details };
+  return { ...file, tags, details: withBookDetails(tags, details) };
 }
 
 /** The tags that the tracks give their book, once each. An edit of a track lasts until these change. */

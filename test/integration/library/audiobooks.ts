@@ -93,11 +93,11 @@ t.test('radio and similar songs leave audiobooks out, unless the radio starts fr
     const query = { from: titles.map(idOf), heard: [], liked: [], skipped: [], far: 1, limit: 50 };
     return mixOf((await suggestions.radio(query)).map(({ song }) => song));
   };
-  t.same(await radio('Song 1'), [0, SONGS + 1]);
-  t.same(await radio('Song 1', 'Chapter 1'), [0, SONGS + 1]);
+  t.same(await radio('Song 1'), [0, SONGS], 'the long DJ set is left out too');
+  t.same(await radio('Song 1', 'Chapter 1'), [0, SONGS]);
   t.ok((await radio('Chapter 1'))[0] > 1);
   const similar = await suggestions.similar(idOf('Song 1'), { limit: 50 });
-  t.same(mixOf(similar.map(({ song }) => song)), [0, SONGS]);
+  t.same(mixOf(similar.map(({ song }) => song)), [0, SONGS - 1]);
 });
 
 t.test('mixes have no chapters, and none is about an author', async (t) => {

@@ -266,6 +266,10 @@ export const PROFILE_NAMES_MAX = 100;
 /** Fingerprints in each list of a person in a backup. A restore stores them, and people rarely have more than three. */
 export const PROFILE_FINGERPRINTS_MAX = 32;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
+/** The longest name of a file or folder that common file systems allow. */
+export const FILE_NAME_CHARACTERS_MAX = 255;
+/** A library's name has to fit into a phone's menu. */
+export const LIBRARY_NAME_CHARACTERS_MAX = 40;
 /** The name of a version, such as "Radio Edit", which becomes part of a title. */
 export const VERSION_CHARACTERS_MAX = 60;
 /** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */

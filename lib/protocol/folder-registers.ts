@@ -1,0 +1,32 @@
+// The registers in which a computer announces the names below its shown music folders, and the files of its libraries.
+// They are below `holding/`, so they aren't user data, and release 0.9 passes them on without reading them.
+//
+// Each directory has its own registers, in as many pieces as its files need. Its id in the key is a keyed hash, from
+// which nobody can guess its name, because the keys of cleared registers stay.
+import type { FileId, SongId } from '../ids.ts';
+import { FILE_NAME_CHARACTERS_MAX, LIBRARY_NAME_CHARACTERS_MAX } from '../limits.ts';
+import * as codec from '../records/codecs.ts';
+import { defineKey, halfIdPart, textPart } from '../records/keys.ts';
+import { defineValue } from '../records/values.ts';
+
+const directoryParts = { directory: halfIdPart(), piece: textPart((text) => /^\d{1,6}$/.test(text)) };
+const fileIds = { song: codec.binaryId<SongId>(), file: codec.binaryId<FileId>() };
+const fileName = codec.text(FILE_NAME_CHARACTERS_MAX);
+
+export const SHOWN_FOLDER_KEY = defineKey('holding/folder', directoryParts);
+
+export const SHOWN_FOLDER = defineValue({
+  /** The directory's names below its music folder. Empty for the music folder itself, whose name is never sent. */
+  path: codec.list(fileName),
+  files: codec.list(codec.tuple({ name: fileName, ...fileIds })),
+});
+
+export const LIBRARY_FILES_KEY = defineKey('holding/library', directoryParts);
+
+export const LIBRARY_FILES = defineValue({
+  name: codec.text(LIBRARY_NAME_CHARACTERS_MAX),
+  files: codec.list(codec.tuple(fileIds)),
+});
+
+export type ShownFolder = codec.Decoded<typeof SHOWN_FOLDER>;
+export type LibraryFiles = codec.Decoded<typeof LIBRARY_FILES>;

@@ -270,6 +270,8 @@ export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
 export const FILE_NAME_CHARACTERS_MAX = 255;
 /** A library's name has to fit into a phone's menu. */
 export const LIBRARY_NAME_CHARACTERS_MAX = 40;
+/** The libraries that one person can be limited to. Their names have to fit into one register. */
+export const LIMIT_LIBRARIES_MAX = 20;
 /** The name of a version, such as "Radio Edit", which becomes part of a title. */
 export const VERSION_CHARACTERS_MAX = 60;
 /** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */

@@ -55,17 +55,20 @@ export async function keepStrictest(replica: Replica, ours: PrivacySettings, the
     const [strict, lax] = own.level > other.level ? [own, other] : [other, own];
     if (strict.chosenAt > lax.lamport) return [];
     replica.clock.catchUp(Math.max(lax.lamport, strict.lamport));
-    return { key, value: valueAt(strict.level, key, [...own.winners, ...other.winners], replica.self) };
+    return { key, value: valueAt(strict, key, [...own.winners, ...other.winners], replica.self) };
   });
   if (changes.length > 0) await replica.write(changes);
 }
 
-/** Encodes the register value that sets a privacy setting to this level. */
-function valueAt(level: number, key: string, winners: Winners, self: PeerId): Value {
+/** Encodes the register value that repeats the stricter setting. */
+function valueAt(strict: PrivacySetting, key: string, winners: Winners, self: PeerId): Value {
   // The new value replaces this computer's register, which may hold the only record of a clearing.
   const history = kindOf(key) === 'history' ? mergeHistory(winners) : undefined;
   if (history) return HISTORY.encode({ ...history, counts: false });
   const scale = LEVELS.get(kindOf(key)) ?? [];
   const known = mergeChoices(winners, scale);
-  return encodeChoice(known, { self, scale, setting: scale[level] ?? scale.at(-1), note: known?.winner.stored.note });
+  // The note of a person's setting names the libraries that they are limited to, which a lifted limit doesn't have.
+  const noted = kindOf(key) === 'privacy' ? mergeChoices(strict.winners, scale) : known;
+  const setting = scale[strict.level] ?? scale.at(-1);
+  return encodeChoice(known, { self, scale, setting, note: noted?.winner.stored.note });
 }

@@ -153,6 +153,8 @@ export const SERVICE_CALLS_MAX = 64;
 
 /** Files whose beginnings and ends one copy has: of a song that everybody tagged otherwise. */
 export const COPY_FILES_MAX = 64;
+/** Identical files on one computer that count. Each is a line in a song's details. */
+export const TIMES_STORED_MAX = 255;
 /** Paths that are stored for one file. Real libraries have a file in a few places, on a few computers. */
 export const NAMES_PER_FILE_MAX = 256;
 /** Linux's limit for a whole path. */

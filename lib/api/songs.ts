@@ -1,7 +1,7 @@
 // Single songs and their audio.
 import type { SongId } from '../ids.ts';
 import { RENDERER_CONTENT_TYPES_MAX, SPEED_TEST_BYTES_MAX } from '../limits.ts';
-import { count, fileId, id, maybeId, songId, text } from './fields.ts';
+import { count, fileId, id, maybeId, peerId, songId, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, nullable, number, object, string } from './schema.ts';
 
@@ -155,7 +155,34 @@ const transcoding = {
   fromMs: { ...count, description: 'With `transcode`: the time in the song at which the stream starts' },
 };
 
+const SongFileSchema = object(
+  {
+    song: { ...songId, description: 'The ID that was asked for' },
+    encoding: { ...songId, description: 'ID of the song in the encoding that this file has' },
+    file: { ...fileId, description: 'Identical files have the same ID' },
+    computer: peerId,
+    computerName: { ...text, description: 'Empty if it is unknown' },
+    online: flag,
+    codec: text,
+    suffix: { ...text, description: 'Usual file extension, such as mp3 or m4a' },
+    sizeBytes: count,
+    isCueImage: { ...flag, description: 'Whether the file holds all tracks of a cue sheet' },
+  },
+  {
+    path: { ...text, description: "Exact full path. Only for this computer's files, with its token or login." },
+    location: { ...text, description: '`path` as text for display' },
+  },
+);
+export type SongFileJson = Infer<typeof SongFileSchema>;
+
 export const songRoutes = {
+  'POST /api/songs/files': {
+    summary: "List the files of songs in every computer's music folders, in all encodings. Copies are left out.",
+    audience: 'listener',
+    body: input({ songs: songIds }),
+    response: object({ files: array(SongFileSchema) }),
+    uncounted: true,
+  },
   'GET /api/songs/:id': {
     summary: 'Get a song',
     audience: 'listener',

@@ -36,6 +36,10 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     return chapters.length > 0 ? { ...song, chapters } : song;
   },
 
+  'POST /api/songs/files': async ({ body, core, access, request }) => ({
+    files: await core.songFiles.of(body.songs, { withFullPaths: await access.managesComputer(request) }),
+  }),
+
   'GET /api/songs/:id/audio': ({ params, query, core, playUrls, request, reply }) => {
     const { file, original = false, format, next } = query;
     const transcoding = transcodingOf(query);

@@ -19,7 +19,15 @@ export interface GoneFile extends HeldFile {
   readonly grewInto?: SongId;
 }
 
-/** Ids take four cells, and `payloadBytes` two. `part` is twice the cue track's index, plus 1 for a deleted file. */
+/** A file in a computer's music folders. */
+export interface OriginalFile extends HeldFile {
+  readonly computer: PeerId;
+  /** More than 1 if the computer has identical files. */
+  readonly timesStored: number;
+}
+
+/** Ids take four cells, and `payloadBytes` two. `part` is twice the cue track's index, plus 1 for a deleted file.
+ *  `reissue` is 0 for a file of the audio's main entry, and otherwise 1 more than the album number of its entry. */
 const HOLDING = {
   audio: 0,
   file: 4,
@@ -29,8 +37,10 @@ const HOLDING = {
   prefixBytes: 14,
   suffixBytes: 15,
   payloadBytes: 16,
+  duplicates: 18,
+  reissue: 19,
 };
-const HOLDING_CELLS = 18;
+const HOLDING_CELLS = 20;
 const COPY = { payload: 0, file: 4, origin: 8, hasFile: 9 };
 const COPY_CELLS = 10;
 
@@ -81,6 +91,7 @@ export class HolderTable {
       cells.set(row, HOLDING.suffixBytes, description.suffixBytes);
       cells.set(row, HOLDING.payloadBytes, description.payloadBytes % 2 ** 32);
       cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
+      cells.set(row, HOLDING.duplicates, (description.timesStored ?? 1) - 1);
 
       for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
 
@@ -88,6 +99,26 @@ export class HolderTable {
       if (goneAtMs > keptAtMs && !excerpt) this.#goneAt.set(row, goneAtMs);
       if (description.hasGrown && description.successor) this.#grewInto.set(row, description.successor);
     }
+  }
+
+  /** Records that these files put their audio on a further album. Call this after `setHoldings`. */
+  setReissue(audio: SongId, album: number, files: readonly FileId[]): void {
+    const cells = this.#holdings;
+    const isOnAlbum = new Set(files);
+    for (const row of this.#holdingRows(audio))
+      if (isOnAlbum.has(cells.idAt(row, HOLDING.file))) cells.set(row, HOLDING.reissue, album + 1);
+  }
+
+  /** The files of one entry of an audio, apart from those of forgotten computers.
+   *  @param reissue the entry's album number, unless it is the main entry or a cue track */
+  originalsOf(audio: SongId, reissue: number | undefined): OriginalFile[] {
+    const cells = this.#holdings;
+    return this.#holdingRows(audio).flatMap((row) => {
+      const computer = this.#originOf(row);
+      const isOfEntry = cells.get(row, HOLDING.part) === 0 && cells.get(row, HOLDING.reissue) === (reissue ?? -1) + 1;
+      if (!isOfEntry || this.forgotten.includes(computer)) return [];
+      return { ...this.#fileAt(row, audio), computer, timesStored: cells.get(row, HOLDING.duplicates) + 1 };
+    });
   }
 
   /** The names of all registers that describe this audio. */

@@ -193,6 +193,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/play', { body: { song } });
   await api('POST /api/renderer-media', { body: { song, host: '127.0.0.1', contentTypes: [] } });
   await api('GET /api/transcoding');
+  await api('POST /api/songs/files', { body: { songs } });
   await api('POST /api/songs/paths', { body: { songs } });
 
   // User data.

@@ -219,6 +219,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/wishlist/dismiss': ['member', by({ id: song, dismissed: true })],
   'GET /api/imports/:id': ['member', ofSong],
   'GET /api/songs/ids': ['guest'],
+  'POST /api/songs/files': ['guest', { body: { songs } }],
   'GET /api/songs/:id': ['guest', ofSong],
   'GET /api/songs/:id/audio': ['guest', ofSong],
   'GET /api/songs/:id/lyrics': ['guest', ofSong],

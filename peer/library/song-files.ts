@@ -1,0 +1,74 @@
+// Lists the files of songs in the computers' music folders, with as much of their paths as the caller may see.
+import type { SongFileJson } from '../../lib/api/songs.ts';
+import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { OriginalFile } from '../../storage/library/table/holder-table.ts';
+import type { Members } from '../members/members.ts';
+
+interface SongFilesSession {
+  readonly catalog: Pick<Catalog, 'library'>;
+  readonly members: Pick<Members, 'isOnline'>;
+  readonly replica: { readonly self: PeerId };
+}
+
+interface SongFilesOptions {
+  readonly session: () => Promise<SongFilesSession>;
+  readonly nameOf: (peer: PeerId) => string;
+  readonly files: Pick<FileStore, 'copiesOf'>;
+}
+
+export interface PathAccess {
+  /** Only for a caller with this computer's login. */
+  readonly withFullPaths: boolean;
+}
+
+type Place = Pick<SongFileJson, 'path' | 'location'>;
+
+const byComputerAndFile = (a: OriginalFile, b: OriginalFile): number =>
+  a.computer + a.file < b.computer + b.file ? -1 : 1;
+
+export class SongFiles {
+  readonly #options: SongFilesOptions;
+
+  constructor(options: SongFilesOptions) {
+    this.#options = options;
+  }
+
+  /** One item for each path, in the order of the songs. The same recording on another album is not included. */
+  async of(songs: readonly SongId[], access: PathAccess): Promise<SongFileJson[]> {
+    const { catalog, members, replica } = await this.#options.session();
+    const library = await catalog.library();
+
+    // The library is read without a pause, because it may change while paths are looked up.
+    const originals = [...new Set(songs)].flatMap((song) => {
+      const encodings = [song, ...library.recordings.versionsOf(song)].flatMap((id) => library.song(id) ?? []);
+      return encodings.flatMap((entry) => {
+        const { codec, suffix } = entry.format;
+        const isCueImage = entry.is('cueTrack') || entry.is('image');
+        const files = library.originalFilesOf(entry).sort(byComputerAndFile);
+        return files.map((original) => ({ original, song, encoding: entry.id, codec, suffix, isCueImage }));
+      });
+    });
+
+    const listed: SongFileJson[] = [];
+    for (const { original, ...ofSong } of originals) {
+      const { computer, file, timesStored } = original;
+      const ofComputer = { computer, computerName: this.#options.nameOf(computer), online: members.isOnline(computer) };
+      const places =
+        computer === replica.self && access.withFullPaths
+          ? await this.#fullPathsOf(file)
+          : Array.from({ length: timesStored }, (): Place => ({}));
+      for (const place of places)
+        listed.push({ ...ofSong, ...ofComputer, file, sizeBytes: sizeOf(original), ...place });
+    }
+    return listed;
+  }
+
+  async #fullPathsOf(file: FileId): Promise<Place[]> {
+    const known = await this.#options.files.copiesOf(file);
+    return known.map(({ path }) => ({ path, location: displayPath(path) }));
+  }
+}

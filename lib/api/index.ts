@@ -38,6 +38,7 @@ import { startAtLoginRoutes } from './start-at-login.ts';
 import { stationRelayRoutes } from './station-relay.ts';
 import { stationRoutes } from './stations.ts';
 import { statusRoutes } from './status.ts';
+import { treeRoutes } from './tree.ts';
 import { uploadRoutes } from './uploads.ts';
 import { userRoutes } from './users.ts';
 import { wishlistRoutes } from './wishlist.ts';
@@ -85,6 +86,7 @@ export const routes = {
   ...stationRelayRoutes,
   ...stationRoutes,
   ...statusRoutes,
+  ...treeRoutes,
   ...uploadRoutes,
   ...userRoutes,
   ...wishlistRoutes,

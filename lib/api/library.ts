@@ -99,14 +99,14 @@ export type ArtistsJson = Infer<typeof ArtistsSchema>;
 const GenresSchema = object({ total: count, genres: array(GenreSchema) });
 export type GenresJson = Infer<typeof GenresSchema>;
 
-const TrackSchema = extend(
+export const TrackSchema = extend(
   SongSchema,
   { versions: array(id, { description: 'IDs of other encodings of the same recording' }) },
   { date: { ...text, description: "An episode's day as YYYY-MM-DD, from its tags or file name; absent otherwise" } },
 );
 export type TrackJson = Infer<typeof TrackSchema>;
 
-const TracksSchema = object({ total: count, songs: array(TrackSchema) });
+export const TracksSchema = object({ total: count, songs: array(TrackSchema) });
 export type TracksJson = Infer<typeof TracksSchema>;
 
 const AlbumPageSchema = object(

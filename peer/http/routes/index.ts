@@ -34,6 +34,7 @@ import { songHandlers } from './songs.ts';
 import { starHandlers } from './stars.ts';
 import { startAtLoginHandlers } from './start-at-login.ts';
 import { statusHandlers } from './status.ts';
+import { treeHandlers } from './tree.ts';
 import { userHandlers } from './users.ts';
 
 export const coreHandlers = {
@@ -72,5 +73,6 @@ export const coreHandlers = {
   ...starHandlers,
   ...startAtLoginHandlers,
   ...statusHandlers,
+  ...treeHandlers,
   ...userHandlers,
 };

@@ -183,6 +183,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const genre = idOf((await api('GET /api/genres')).genres);
   await api('GET /api/genres/:id', genre);
   await api('GET /api/genres/:id/songs', genre);
+  await api('GET /api/tree');
+  await api('GET /api/tree/songs');
   await api('GET /api/songs/:id', one);
   await api('GET /api/songs/:id/lyrics', one);
   await api('POST /api/songs/:id/lyrics/lookup', one);

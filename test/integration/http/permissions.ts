@@ -193,6 +193,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/artists/:id': ['guest', ofArtist],
   'GET /api/artists/:id/songs': ['guest', ofArtist],
   'GET /api/artists/:id/top': ['guest', ofArtist],
+  'GET /api/tree': ['guest'],
+  'GET /api/tree/songs': ['guest'],
   'GET /api/genres': ['guest'],
   'GET /api/genres/:id': ['guest', ofGenre],
   'GET /api/genres/:id/songs': ['guest', ofGenre],

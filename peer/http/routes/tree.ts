@@ -1,0 +1,55 @@
+// Routes for the tree of shown folders.
+import type { treeRoutes } from '../../../lib/api/tree.ts';
+import type { Directory } from '../../library/folders/directories.ts';
+import type { FolderView } from '../../library/folders/folder-view.ts';
+import type { Caller } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
+import { found } from '../shared.ts';
+
+const LIMIT_DEFAULT = 50;
+
+async function open({ core }: Caller, id: string | undefined): Promise<{ view: FolderView; directory: Directory }> {
+  const view = await (await core.session()).folderTree.view();
+  return { view, directory: found(id === undefined ? view.top : (view.find(id) ?? null), 'folder') };
+}
+
+/** Moves `count` random rows to the front, and returns them. */
+function draw(rows: number[], count: number): number[] {
+  for (let at = 0; at < Math.min(count, rows.length); at++) {
+    const other = at + Math.floor(Math.random() * (rows.length - at));
+    [rows[at], rows[other]] = [rows[other] as number, rows[at] as number];
+  }
+  return rows.slice(0, count);
+}
+
+export const treeHandlers: Handlers<typeof treeRoutes> = {
+  'GET /api/tree': async (call) => {
+    const { folder, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
+    const { library } = await call.core.session();
+    const { view, directory } = await open(call, folder);
+
+    const folders = view.foldersIn(directory);
+    const rows = view.rowsIn(directory);
+    const firstSong = offset - folders.length;
+    const shownRows = rows.slice(Math.max(0, firstSong), Math.max(0, firstSong + limit));
+
+    return {
+      folder: view.toJson(directory),
+      parents: view.parentsOf(directory),
+      totalFolders: folders.length,
+      totalSongs: rows.length,
+      folders: folders.slice(offset, offset + limit).map((each) => view.toJson(each)),
+      songs: await library.tracksOf(view.tracksAt(shownRows)),
+    };
+  },
+
+  'GET /api/tree/songs': async (call) => {
+    const { folder, shuffle, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
+    const { library } = await call.core.session();
+    const { view, directory } = await open(call, folder);
+
+    const rows = view.rowsBelow(directory);
+    const shownRows = shuffle ? draw(rows, limit) : rows.slice(offset, offset + limit);
+    return { total: rows.length, songs: await library.tracksOf(view.tracksAt(shownRows)) };
+  },
+};

@@ -1,0 +1,147 @@
+// The tree of shown folders. It is read from the registers when somebody first asks, so it works while a folder's
+// computer is off. From then on it follows the registers, and catches up with the library on each use.
+import { setImmediate } from 'node:timers/promises';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
+import { SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { RegisterChange } from '../../replication/transaction.ts';
+import { Directories } from './directories.ts';
+import { FolderView } from './folder-view.ts';
+import { listFiles } from './listing.ts';
+import { filesIn, mayHaveAny } from './piece.ts';
+
+export interface FolderTreeOptions {
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly replica: Pick<Replica, 'listen'>;
+  readonly catalog: Pick<Catalog, 'forgotten' | 'soFar' | 'uncorrected'>;
+  /** Called when a register of the tree has changed. */
+  readonly onChange: () => void;
+}
+
+export interface ShownPath {
+  readonly computer: PeerId;
+  readonly audio: SongId;
+  readonly file: FileId;
+  /** The id of the folder that the file is in. */
+  readonly folder: string;
+  /** The names below the music folder. The last is the file's. */
+  readonly path: readonly string[];
+}
+
+const PREFIX = SHOWN_FOLDER_KEY.prefix({});
+/** Some 10 ms of work. */
+const FILES_PER_TURN = 1_024;
+
+export class FolderTree {
+  readonly #options: FolderTreeOptions;
+  readonly #queue = new SerialQueue();
+  #directories: Directories | undefined;
+  /** The changes that arrive while the registers are being read. */
+  #missed: RegisterChange[] | undefined;
+  /** The version of the library that the directories' rows belong to. */
+  #libraryVersion = 0;
+
+  constructor(options: FolderTreeOptions) {
+    this.#options = options;
+    options.replica.listen({
+      prefix: PREFIX,
+      changed: (changes) => {
+        for (const change of changes) {
+          this.#missed?.push(change);
+          this.#directories?.replace(change);
+        }
+        options.onChange();
+      },
+    });
+  }
+
+  /** The tree as it is now. Don't keep the view beyond one request. */
+  view(): Promise<FolderView> {
+    return this.#queue.run(async () => {
+      const { catalog } = this.#options;
+      const library = await catalog.soFar();
+      const directories = await this.#load();
+      await this.#catchUp(directories, library);
+      return new FolderView(directories, { library, catalog });
+    });
+  }
+
+  /** The shown paths of all files that have one of these audios. A cue track's audio is that of its image. */
+  async pathsOf(audios: readonly SongId[]): Promise<ShownPath[]> {
+    const library = await this.#options.catalog.soFar();
+    const directories = await this.#queue.run(() => this.#load());
+    const wanted = new Set(audios);
+    const mayHaveOne = mayHaveAny(wanted);
+
+    const paths: ShownPath[] = [];
+    for (const directory of directories.all()) {
+      for (const piece of directory.pieces ?? []) {
+        if (!mayHaveOne(piece)) continue;
+        const { computer } = piece;
+        for (const { name, audio, fileStart } of filesIn(piece).filter((file) => wanted.has(file.audio))) {
+          const file = library.holders
+            .filesOf(audio)
+            .find(({ origin, description }) => origin === computer && description.file.startsWith(fileStart));
+          const path = [...directory.path.map((each) => each.name), name];
+          if (file) paths.push({ computer, audio, file: file.description.file, folder: directory.id, path });
+        }
+      }
+    }
+    return paths;
+  }
+
+  /** Reads the registers, at first and whenever a computer was forgotten or has returned. */
+  async #load(): Promise<Directories> {
+    const { store, catalog } = this.#options;
+    if (this.#directories?.forgotten.join() === catalog.forgotten.join()) return this.#directories;
+
+    const directories = new Directories(catalog.forgotten);
+    this.#directories = undefined;
+    this.#missed = [];
+    try {
+      for await (const operations of store.registers(PREFIX)) for (const each of operations) directories.add(each);
+      for (const change of this.#missed) directories.replace(change);
+    } finally {
+      this.#missed = undefined;
+    }
+    return (this.#directories = directories);
+  }
+
+  /** Lists the directories again whose registers or songs have changed. */
+  async #catchUp(directories: Directories, library: Library): Promise<void> {
+    if (this.#libraryVersion !== library.version && !directories.isEmpty) this.#markChanged(directories, library);
+    this.#libraryVersion = library.version;
+    if (directories.stale.size === 0) return;
+
+    let filesInTurn = 0;
+    // Directories that change meanwhile wait for the next request, or a long scan would keep this one waiting.
+    for (const directory of Array.from(directories.stale)) {
+      directories.stale.delete(directory);
+      const files = await listFiles(directory, { library, catalog: this.#options.catalog }).catch((error: unknown) => {
+        directories.stale.add(directory);
+        throw error;
+      });
+      directory.rows = [...new Set(files.map(({ row }) => row))].slice();
+      directory.fileWords = undefined;
+
+      if ((filesInTurn += files.length + 1) < FILES_PER_TURN) continue;
+      filesInTurn = 0;
+      await setImmediate();
+    }
+
+    directories.tidy();
+  }
+
+  #markChanged(directories: Directories, library: Library): void {
+    const rows = library.changesSince(this.#libraryVersion)?.songs;
+    const mayHaveOne = mayHaveAny(Array.from(rows ?? [], (row) => library.glanceAtRow(row).audio));
+    for (const directory of directories.all()) {
+      const hasChanged = !rows || directory.rows.some((row) => rows.has(row)) || directory.pieces?.some(mayHaveOne);
+      if (hasChanged) directories.stale.add(directory);
+    }
+  }
+}

@@ -36,6 +36,11 @@ export const originalsOn = {
   ...peerId,
   description: 'Only music whose originals are on this computer or its replacement. A forgotten computer is ignored.',
 };
+export const libraryId = integer({
+  minimum: 1,
+  maximum: 2 ** 31 - 1,
+  description: 'Only this library, by its ID from /api/libraries. Default: all that the person may use.',
+});
 export const deviceId = idOf<DeviceId>();
 export const albumId = string({ pattern: '^al-[0-9a-f]{32}$' });
 export const artistId = string({ pattern: '^ar-[0-9a-f]{32}$' });

@@ -1,6 +1,6 @@
 // Albums, artists and genres.
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { albumId, artistId, count, genreId, id, originalsOn, profile, text } from './fields.ts';
+import { albumId, artistId, count, genreId, id, libraryId, originalsOn, profile, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { chapters, SongSchema } from './songs.ts';
@@ -83,6 +83,14 @@ export const GenreSchema = object(
 );
 export type GenreJson = Infer<typeof GenreSchema>;
 
+const LibrarySchema = object({
+  id: { ...count, description: 'The same on every computer: 1 for Music, 2 for Books, and a hash of any other name' },
+  name: { ...text, description: 'In English for Music and Books' },
+  kind: choice(['music', 'books', 'named']),
+  songs: count,
+});
+export type LibraryJson = Infer<typeof LibrarySchema>;
+
 const albums = array(AlbumSchema);
 const artists = array(ArtistSchema);
 
@@ -152,6 +160,11 @@ export const ArtistParamsSchema = input({ id: artistId });
 const GenreParamsSchema = input({ id: genreId });
 
 export const libraryRoutes = {
+  'GET /api/libraries': {
+    summary: 'List the libraries that the person may use: Music, Books if there are any, and the named ones',
+    audience: 'listener',
+    response: object({ libraries: array(LibrarySchema) }),
+  },
   'GET /api/albums': {
     summary: 'List albums (paginated)',
     audience: 'listener',
@@ -171,6 +184,7 @@ export const libraryRoutes = {
         decade: integer({ minimum: 1000, maximum: 9990, description: 'The first of ten years to list, such as 1990' }),
         letters: withLetters,
         computer: originalsOn,
+        library: libraryId,
         books: {
           ...choice(['only', 'without']),
           description: 'Whether to list only audiobooks and podcasts, or only music. Default: both.',

@@ -14,7 +14,7 @@ export type BookProgress = ReadonlyMap<Album, Millis>;
 /** The library's artists, without those who only have books. An author with a recording on no album stays listed,
  *  because no book's page leads to it. */
 function withoutAuthors(library: Library): readonly Artist[] {
-  const books = new Set<Album | undefined>(selectAlbums(library, 'name', { books: 'only' }));
+  const books = new Set<Album | undefined>(selectAlbums(library, 'name', { libraries: { books: 'only' } }));
   if (books.size === 0) return library.artists;
 
   const credited = new Set<Artist>();

@@ -2,6 +2,7 @@
 import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
+import { librariesCovered, type LibraryRequest, type LibraryScope } from '../../library/libraries.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, Viewer } from '../../user-data/viewer.ts';
@@ -30,6 +31,15 @@ export const identityOf = async ({ access, request }: Caller): Promise<Identity>
 export async function viewerOf(caller: Caller): Promise<Viewer> {
   const identity = await identityOf(caller);
   return caller.core.people((people) => new Viewer(people, identity));
+}
+
+/** The libraries that a request covers, within the limit of the person who has logged in. */
+export async function librariesFor(caller: Caller, request?: LibraryRequest): Promise<LibraryScope | undefined> {
+  const identity = await identityOf(caller);
+  const profile = identity.kind === 'unrestricted' ? undefined : identity.profile;
+  const { people } = await caller.core.session();
+  if (profile) await people.settled();
+  return librariesCovered(people, profile, request);
 }
 
 export const isOwner = ({ access, core, request }: Caller): Promise<boolean> =>

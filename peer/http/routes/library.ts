@@ -11,7 +11,8 @@ import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import { chaptersJsonOf } from '../../library/chapters.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
-import { type Caller, readableProfile } from '../auth/viewers.ts';
+import { listLibraries } from '../../library/libraries.ts';
+import { type Caller, librariesFor, readableProfile } from '../auth/viewers.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
@@ -50,6 +51,12 @@ async function readProgress(caller: Caller, person: string): Promise<BookProgres
 }
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
+  'GET /api/libraries': async (call) => {
+    const scope = await librariesFor(call);
+    const { catalog } = await call.core.session();
+    return { libraries: listLibraries(await catalog.soFar(), scope) };
+  },
+
   'GET /api/albums': async (call) => {
     const { query, core } = call;
     const progress = query.progressOf === undefined ? undefined : await readProgress(call, query.progressOf);
@@ -62,14 +69,13 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       artist,
       genre,
       computer,
-      books,
       respell,
       decade,
       letters,
     } = query;
     // The later year goes first, because a range that starts with its earlier year would reverse the list.
     const years = decade === undefined ? undefined : { from: decade + 9, to: decade };
-    const filter = { artist, genre, computer, books, years };
+    const filter = { artist, genre, computer, years, libraries: await librariesFor(call, query) };
     return library.albums({
       words: wordsOf(query),
       respell,

@@ -180,6 +180,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/artists/:id/songs', artist);
   await api('GET /api/artists/:id/top', artist);
   await api('GET /api/party/ended');
+  await api('GET /api/libraries');
   const genre = idOf((await api('GET /api/genres')).genres);
   await api('GET /api/genres/:id', genre);
   await api('GET /api/genres/:id/songs', genre);

@@ -195,6 +195,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/artists/:id/top': ['guest', ofArtist],
   'GET /api/tree': ['guest'],
   'GET /api/tree/songs': ['guest'],
+  'GET /api/libraries': ['guest'],
   'GET /api/genres': ['guest'],
   'GET /api/genres/:id': ['guest', ofGenre],
   'GET /api/genres/:id/songs': ['guest', ofGenre],

@@ -101,6 +101,14 @@ function declareAccounts(user: Command, all: AllOptions): void {
     .addHelpText('after', examples('user explicit Ben off --as Anna'))
     .action(async (name, wanted, options) => (await commands()).explicit(name, wanted, all(options)));
 
+  commandWithLogin(user, 'libraries')
+    .description('Limit a person or guest to some libraries (a filter, not a lock)')
+    .argument('<name>', 'Their name')
+    .argument('[libraries...]', 'Libraries that their lists, searches and mixes show')
+    .option('--all', 'Lift the limit')
+    .addHelpText('after', examples('user libraries Ben Kids Books --as Anna', 'user libraries Ben --all --as Anna'))
+    .action(async (name, libraries, options) => (await commands()).libraries(name, libraries, all(options)));
+
   commandWithLogin(user, 'remove')
     .description("Remove a person's account but keep their data, or remove an unused name from an open house")
     .argument('<name>', 'Their name')

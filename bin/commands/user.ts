@@ -200,3 +200,19 @@ export async function explicit(name: string, wanted: 'on' | 'off', options: User
     : `Songs tagged as explicit are off for ${name}. Only an owner can turn them on.`;
   tellWritten(options, written, printable(text));
 }
+
+export async function libraries(
+  name: string,
+  names: readonly string[],
+  options: UserOptions & { readonly all?: boolean },
+): Promise<void> {
+  if (Boolean(options.all) === names.length > 0)
+    throw new PeerError('BAD_USAGE', 'either name the libraries, or lift the limit with --all');
+
+  const body = { user: name, libraries: options.all ? undefined : names };
+  const written = await asked(options, (client) => client.api('POST /api/users/libraries', { body }));
+  const text = options.all
+    ? `${name} now has all libraries.`
+    : `${name} is limited to ${names.join(', ')}. This is a filter, not a lock: links and playlists still play.`;
+  tellWritten(options, written, printable(text));
+}

@@ -11,6 +11,7 @@ import { hiddenRoutes } from './hidden.ts';
 import { houseRoutes } from './house.ts';
 import { importRoutes, playlistFileRoutes } from './imports.ts';
 import { invitationRoutes } from './invitations.ts';
+import { libraryLimitRoutes } from './library-limits.ts';
 import { libraryRoutes } from './library.ts';
 import { logRoutes } from './log.ts';
 import { machineRoutes } from './machines.ts';
@@ -55,6 +56,7 @@ export const routes = {
   ...houseRoutes,
   ...importRoutes,
   ...invitationRoutes,
+  ...libraryLimitRoutes,
   ...libraryRoutes,
   ...logRoutes,
   ...machineRoutes,

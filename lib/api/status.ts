@@ -397,6 +397,9 @@ const StatusSchema = object(
     },
     database: DatabaseSchema,
     lookup: { ...flag, description: 'Whether the house looks up missing lyrics and covers on the internet' },
+    missingLibraries: array(text, {
+      description: 'Libraries that only a backup or a forgotten computer had; absent if there are none',
+    }),
     copiesDiskMissing: {
       ...flag,
       description: "Whether the disk that was chosen for this computer's copies is disconnected",

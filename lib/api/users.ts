@@ -28,6 +28,7 @@ const UserSchema = object(
       description: 'Music apps that have an app password. Omitted if you are not allowed to see them.',
     }),
     explicitLocked: { ...flag, description: 'Set if an owner has turned off explicit songs. Shown with `apps`.' },
+    libraries: array(text, { description: 'Libraries that an owner has limited them to. Shown with `apps`.' }),
     resetsOn: { ...text, description: 'ID of the computer whose own login can reset the password. Shown with `apps`.' },
     changeable: { ...flag, description: "Whether you can change this person's password and app passwords" },
   },

@@ -32,6 +32,7 @@ export const KINDS = {
   'locked-out': ['urgent', 'invite'],
   'other-version': ['urgent', 'advice'],
   'restore-offer': ['warning', 'restore-disk'],
+  'missing-libraries': ['warning', 'set-libraries'],
   'left-behind': ['warning', 'restore-copies'],
   'trash-at-risk': ['warning', 'open-trash'],
   'offline-songs': ['warning', 'show-songs'],
@@ -97,6 +98,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'still-open': { joining: readonly JoiningJson[]; names: readonly string[] };
   'locked-out': { person: Named };
   'restore-offer': { offer: RestoreDiskJson };
+  'missing-libraries': { names: readonly string[] };
   'left-behind': Songs;
   'trash-at-risk': Songs;
   'offline-songs': Songs & { isUnreachable: boolean };

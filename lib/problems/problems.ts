@@ -22,7 +22,13 @@ export type Headline =
   | 'some-safe'
   | 'none-safe';
 
-function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson): Iterable<Detected> {
+function* dataProblems({
+  database,
+  disk = 'ok',
+  trash,
+  trashAtRisk,
+  missingLibraries,
+}: StatusJson): Iterable<Detected> {
   if (database?.damaged) yield { kind: 'database-damaged', backup: database.backup };
   else if (database?.lossNoticedAtMs != null)
     yield { kind: 'database-loss', backup: database.backup, noticedAtMs: database.lossNoticedAtMs };
@@ -30,6 +36,7 @@ function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson
   if (trash?.massDeletion) yield { kind: 'mass-deletion', ...trash.massDeletion };
   if (trash?.wipedTags) yield { kind: 'wiped-tags', songs: trash.wipedTags };
   if (trashAtRisk) yield { kind: 'trash-at-risk', songs: trashAtRisk };
+  if (missingLibraries) yield { kind: 'missing-libraries', names: missingLibraries };
 }
 
 function* fileProblems({ peer, members, catalog, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {

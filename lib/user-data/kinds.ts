@@ -256,6 +256,16 @@ export const USER_DATA_KINDS = {
     songLists: 'rebuild',
     backup: { counts: {}, causesOffer: [], outdatesDisks: false },
   }),
+  libraryNames: declareKind({
+    registers: ['library-name'],
+    privacy: 'public',
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: false,
+    followsAlbumRenames: false,
+    songLists: 'keep',
+    backup: { counts: {}, causesOffer: [], outdatesDisks: true },
+  }),
   queues: declareKind({
     registers: ['session'],
     privacy: 'listening',

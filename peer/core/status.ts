@@ -39,6 +39,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { self, uptimeMs, copies, music, nameOf } = facts;
   const { catalog, roles, neighbours, replica, sharing } = session;
   const { chunks } = session.cache;
+  const missingLibraries = session.people.libraryNames.missing();
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: networkStatus(session, facts),
@@ -57,6 +58,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     disk: facts.disk,
     database: facts.database,
     copiesDiskMissing: facts.copiesDiskMissing,
+    ...(missingLibraries.length > 0 && { missingLibraries }),
     lookup: session.people.lookup.isOn(),
     cache: { bytes: chunks.bytes, bytesMax: chunks.bytesMax, songs: chunks.songs },
     playback: playbackShown(music.stats, sharing.payloads.rates(), nameOf),

@@ -15,6 +15,8 @@ import { pastImports } from './imports/past-imports.ts';
 import type { ActionsOf, Kind, Register, UsesStoredIds } from './base/kind.ts';
 import { lateLikeBackup } from './late-like-backup.ts';
 import { lateLikes } from './late-likes.ts';
+import { libraryLimitBackup } from './library-limit-backup.ts';
+import { libraryNameBackup, libraryNames } from './library-names.ts';
 import { lookup, lookupBackup } from './lookup.ts';
 import { hiddenBackup, ratingBackup, starBackup } from './mark-backup.ts';
 import { party } from './party.ts';
@@ -57,6 +59,7 @@ export const KINDS = {
   imports: pastImports,
   wishlist,
   lookup,
+  libraryNames,
   queues,
   party,
   devices,
@@ -74,7 +77,8 @@ export type BackupTable = {
 /** In the order of the backup file. Profiles come first, so that private listening is private before it is restored. */
 export const BACKUPS = {
   profiles: profileBackup,
-  privacy: profileBackup,
+  // The other privacy settings are part of a profile's record.
+  privacy: libraryLimitBackup,
   playlists: playlistBackup,
   placements: placementBackup,
   stars: starBackup,
@@ -89,6 +93,7 @@ export const BACKUPS = {
   alarms: alarmBackup,
   wishlist: wishlistBackup,
   lookup: lookupBackup,
+  libraryNames: libraryNameBackup,
   // These records must follow the data that they describe.
   imports: importBackup,
 } satisfies BackupTable;

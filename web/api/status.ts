@@ -52,7 +52,8 @@ export const refreshStatus = oneAtATime(async () => {
 const askMachines = oneAtATime(refreshMachines);
 
 effect(() => {
-  for (const kind of ['members', 'network', 'scan', 'catalog', 'cache'] as const) void changes[kind].value;
+  for (const kind of ['members', 'network', 'scan', 'catalog', 'cache', 'libraryNames'] as const)
+    void changes[kind].value;
   if (hasAccess.value) refreshStatus();
 });
 

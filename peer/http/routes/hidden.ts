@@ -13,6 +13,7 @@ import { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { songData, thingsOf, withNames, written } from '../shared.ts';
+import { answersToOwner } from './users.ts';
 
 /** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
 export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlySet<string>> {
@@ -52,11 +53,8 @@ async function checkCanHide(sources: readonly Thing[], core: Core, who: Profile)
   }
 }
 
-/** Whether an owner's ban on explicit songs still binds this person. After moving to another house, they may have no
- *  account or be an owner. The songs then stay off until they turn them on themselves. */
-const isLocked = ({ accounts, privacy }: People, profile: Profile): boolean =>
-  privacy.has(profile, 'explicit-locked') &&
-  accounts.all().some((one) => one.profile === profile && one.rank !== 'owner');
+const isLocked = (people: People, profile: Profile): boolean =>
+  people.privacy.has(profile, 'explicit-locked') && answersToOwner(people, profile);
 
 export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
   'GET /api/hidden': async (call) => {

@@ -9,6 +9,7 @@ import { eventHandlers } from './events.ts';
 import { hiddenHandlers } from './hidden.ts';
 import { houseHandlers } from './house.ts';
 import { invitationHandlers } from './invitations.ts';
+import { libraryLimitHandlers } from './library-limits.ts';
 import { libraryHandlers } from './library.ts';
 import { logHandlers } from './log.ts';
 import { machineHandlers } from './machines.ts';
@@ -47,6 +48,7 @@ export const coreHandlers = {
   ...hiddenHandlers,
   ...houseHandlers,
   ...invitationHandlers,
+  ...libraryLimitHandlers,
   ...libraryHandlers,
   ...logHandlers,
   ...machineHandlers,

@@ -95,7 +95,8 @@ async function addedAgain(person: SavedPerson, data: UserData): Promise<NamedPro
   if (account?.profile !== comparable(currentNameOf(person)) || account.profile === person.profile) return undefined;
   if (profiles.isUsed(person.firstName))
     return profiles.idOf(person.firstName) === account.profile ? account : undefined;
-  for await (const { type } of recordsOf(data, account.profile)) if (type !== 'profile') return undefined;
+  for await (const { type } of recordsOf(data, account.profile))
+    if (type !== 'profile' && type !== 'libraryLimit') return undefined;
   return account;
 }
 

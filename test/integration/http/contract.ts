@@ -218,6 +218,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/history/top', { query: { profile } });
   await api('POST /api/history', { body: { profile, counts: true } });
   await api('POST /api/explicit', { body: { profile, allowed: true } });
+  await api('GET /api/library-limit', { query: { profile } });
+  await api('POST /api/missing-libraries/dismiss');
   await api('GET /api/explicit', { query: { profile } });
   await api('POST /api/explicit/check', { body: { profile, songs: [song] } });
   await api('POST /api/privacy', { body: { profile, privateListening: false } });
@@ -453,6 +455,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await asAnna('POST /api/users/password', { body: { user: 'Ben', password } });
   await asAnna('POST /api/profiles/rename', { body: { from: 'Ben', to: 'Benjamin' } });
   await asAnna('POST /api/users/explicit', { body: { user: 'Ben', allowed: false } });
+  await asAnna('POST /api/users/libraries', { body: { user: 'Ben', libraries: ['Music'] } });
   await asAnna('POST /api/users/remove', { body: { user: 'Ben' } });
   await asAnna('POST /api/party', { body: { profile, songs: [song], devices: [device] } });
   await asAnna('POST /api/party/songs', { body: { profile, songs: [other] } });

@@ -66,6 +66,7 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'still-open': [joining('open'), /attic: still open/],
   'locked-out': [{ profiles: [{ name: 'Anna' }, { name: 'Ben', locked: true }] }, /Ben is locked out/],
   'restore-offer': [backup(true), /missing +!RED has 9 songs/],
+  'missing-libraries': [{ missingLibraries: ['Demos', 'Kids'] }, /2 libraries to set again: Demos, Kids[^]*DIR NAME/],
   'left-behind': [{ copyOnly: { songs: 0, leftBehind: 2 } }, /!2 songs from a previous house/],
   'trash-at-risk': [{ trashAtRisk: 2 }, /!The last copies of 2 deleted/],
   'offline-songs': [

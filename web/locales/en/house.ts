@@ -153,6 +153,9 @@ export const attention = {
     `${name} found a damaged file, so it doesn’t keep songs safe until it has checked the rest.`,
   keepChecking: (name: string): string => `Leave ${name} on, with its disks connected, until the check has finished.`,
   notVerifying: (name: string): string => `${name} doesn’t check its files for damage.`,
+  missingLibraries: (names: readonly string[]): string =>
+    `No computer has ${plural(names.length, { one: 'the library', other: 'the libraries' })} ${and(names)} any more. Choose ${plural(names.length, { one: 'its folder', other: 'their folders' })} again, on the computer with the music.`,
+  setLibraries: 'Set libraries',
   turnOnCheck: 'Turn on monthly check',
   openSettings: 'Open settings',
   howToFix: 'How to fix it',

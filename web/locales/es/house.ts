@@ -142,6 +142,9 @@ export const attention: Texts['attention'] = {
     `${name} ha encontrado un archivo dañado y no protege ninguna canción hasta que revise los demás.`,
   keepChecking: (name) => `Deja ${name} encendido y con sus discos conectados hasta que termine la revisión.`,
   notVerifying: (name) => `${name} no comprueba si sus archivos están dañados.`,
+  missingLibraries: (names) =>
+    `Ningún ordenador tiene ya ${plural(names.length, { one: 'la biblioteca', other: 'las bibliotecas' })} ${and(names)}. Vuelve a elegir ${plural(names.length, { one: 'su carpeta', other: 'sus carpetas' })} en el ordenador que tiene la música.`,
+  setLibraries: 'Definir bibliotecas',
   turnOnCheck: 'Activar comprobación mensual',
   openSettings: 'Abrir ajustes',
   howToFix: 'Cómo solucionarlo',

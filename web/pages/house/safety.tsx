@@ -2,14 +2,19 @@
 import type { VNode } from 'preact';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { type Headline, headlineOf } from '../../../lib/problems/problems.ts';
+import { api } from '../../api/client.ts';
 import { isGuest, session } from '../../api/session.ts';
-import { attention, folders, house as words } from '../../locales/later-texts.ts';
+import { Button } from '../../components/controls.tsx';
+import { showError } from '../../components/toast.tsx';
+import { attention, folders, house as words, restore } from '../../locales/later-texts.ts';
 import { problems } from '../../state/problems.ts';
 import { useRestoreDisks } from '../../state/restore.ts';
 import { RemedyButton } from '../../widgets/problems/remedy-button.tsx';
 import { sentencesOf } from '../../widgets/problems/texts.ts';
 import { reliesOn } from '../../widgets/protection.tsx';
 import { RestoreCard } from '../../widgets/restore/restore-card.tsx';
+
+const dismissLibraries = (): void => void api('POST /api/missing-libraries/dismiss').catch(showError);
 
 export function Safety({ now }: { readonly now: StatusJson }): VNode {
   const backups = useRestoreDisks();
@@ -41,6 +46,9 @@ export function Safety({ now }: { readonly now: StatusJson }): VNode {
             <li key={sentencesOf(problem)[0]} data-severity={problem.severity}>
               <p dir="auto">{sentencesOf(problem).join(' ')}</p>
               {!isGuest.value && <RemedyButton problem={problem} />}
+              {!isGuest.value && problem.kind === 'missing-libraries' && (
+                <Button onClick={dismissLibraries}>{restore.dismiss}</Button>
+              )}
             </li>
           ))}
         </ul>

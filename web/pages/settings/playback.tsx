@@ -7,6 +7,7 @@ import { Section } from '../../components/forms/section.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
+import { OwnLibraryLimit } from './library-limit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
 import { hasFixedVolume } from '../../state/engine/fixed-volume.ts';
 import { canProcessAudio, isIos } from '../../components/platform.ts';
@@ -41,6 +42,7 @@ export const Playback = () => (
   <Section worksOffline id="playback" title={words.playback}>
     {!hasFixedVolume.value && <Switch label={words.levelling} isOn={isLevelled.value} save={setLevelling} />}
     {isConnected.value && <OwnExplicit />}
+    {isConnected.value && <OwnLibraryLimit />}
     <StreamingQuality />
     {!isIos() && <Crossfade />}
     {hasEqualiser.value && (

@@ -46,6 +46,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
   'restore-disk': () => page(restore.title, '/restore'),
   'open-trash': () => page(words.openTrash, '/recovery'),
   'check-folders': () => settings(words.checkFolders, 'folders'),
+  'set-libraries': () => settings(words.setLibraries, 'folders'),
   repair: () => settings(words.repair, 'damaged'),
   'restore-copies': () => settings(words.restoreFiles, 'copy-only'),
   'trust-network': ({ severity }) => settings(severity === 'notice' ? words.openSettings : access.trust, 'network'),

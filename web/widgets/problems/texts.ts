@@ -85,6 +85,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'other-version': ({ other }) => [
     (other.isOutdated ? words.outdated : words.otherVersion)(other.name || other.address),
   ],
+  'missing-libraries': ({ names }) => [words.missingLibraries(names)],
   copying: ({ songs }) => [words.copying(songs)],
   leaving: ({ computer }) => [words.leaving(computer.name)],
   'untrusted-network': ({ lan }) => [words.untrusted(`${lan.subnet} (${lan.interface})`)],

@@ -155,6 +155,7 @@ export class Transfer {
   readonly #publicRules: Readonly<Record<KindWith<{ privacy: 'public' }>, Rule>> = {
     accounts: () => undefined,
     party: (operation) => this.#onlyWithinHousehold(operation),
+    libraryNames: (operation) => this.#onlyWithinHousehold(operation),
     devices: (operation) => (this.#takesEveryone ? operation : undefined),
     stations: (operation) => this.#carryStation(operation),
     links: (operation) => this.#carryLink(operation),

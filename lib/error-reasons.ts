@@ -3,6 +3,8 @@
 type PlainReason =
   | 'notFullPath'
   | 'wholeHome'
+  | 'notInMusicFolder'
+  | 'builtInLibrary'
   | 'insideBackup'
   | 'diskNotConnected'
   | 'sameDisk'

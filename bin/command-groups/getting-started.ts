@@ -67,6 +67,32 @@ function declareFolders(program: Command): void {
     .action(async (dir, options) => (await import('../commands/folders.ts')).remove(dir, all(options)));
 
   folders
+    .command('show')
+    .description('Let the house browse a music folder by its folder and file names')
+    .argument('<dir>', 'One of the music folders', filePath)
+    .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', examples('folders show ~/Music'))
+    .action(async (dir, options) => (await import('../commands/folders.ts')).show(dir, all(options)));
+
+  folders
+    .command('hide')
+    .description("Keep a music folder's names private again; its songs stay shared")
+    .argument('<dir>', 'One of the music folders', filePath)
+    .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', examples('folders hide ~/Music'))
+    .action(async (dir, options) => (await import('../commands/folders.ts')).hide(dir, all(options)));
+
+  folders
+    .command('library')
+    .description('Make a folder a library of its own, such as Kids')
+    .argument('<dir>', 'A music folder, or a folder inside one', filePath)
+    .argument('[name...]', 'Name of the library')
+    .option('--off', 'Make it an ordinary folder again')
+    .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', examples('folders library ~/Music/Children Kids', 'folders library ~/Music/Children --off'))
+    .action(async (dir, name, options) => (await import('../commands/folders.ts')).library(dir, name, all(options)));
+
+  folders
     .command('rescan')
     .description('Check the music folders for changes now')
     .addHelpText('after', examples('folders rescan'))

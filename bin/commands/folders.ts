@@ -1,4 +1,4 @@
-// Lists, adds, removes and rescans this computer's music folders.
+// Lists, adds, removes, marks and rescans this computer's music folders.
 import { resolve } from 'node:path';
 import type { FolderJson } from '../../lib/api/computer.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -24,10 +24,13 @@ function pathOf(typed: string): string {
   return resolve(typed);
 }
 
-function folderLine({ label, problem, isInBackup }: FolderJson): string {
-  const note = problem ?? (isInBackup && 'inside a backup');
+function folderLine({ label, problem, isInBackup, isShown }: FolderJson): string {
+  const note = [isShown && 'shown', problem ?? (isInBackup && 'inside a backup')].filter(Boolean).join('; ');
   return printable(note ? `${label} (${note})` : label);
 }
+
+const libraryLines = ({ libraries = [] }: FolderJson): string[] =>
+  libraries.map(({ label, name }) => `  ${printable(`${label} (library: ${name})`)}`);
 
 function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): string[] {
   const lines = unreadable.map(({ label, reason }) => `  ${printable(`${label} ${reason}`)}`);
@@ -49,7 +52,7 @@ export async function list(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const folders = await client.api('GET /api/folders');
   if (options.json) return print(JSON.stringify(folders));
-  const lines = folders.flatMap((folder) => [folderLine(folder), ...unreadableLines(folder)]);
+  const lines = folders.flatMap((folder) => [folderLine(folder), ...libraryLines(folder), ...unreadableLines(folder)]);
   print(lines.join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
   await offerLostSongs(client);
 }
@@ -93,6 +96,38 @@ export async function remove(typed: string, options: FolderOptions & { readonly 
   print(`Other computers keep copies of the songs in the trash for up to 30 days.`);
   print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
   await offerLostSongs(client);
+}
+
+export async function show(typed: string, options: FolderOptions): Promise<void> {
+  const path = pathOf(typed);
+  const client = await Client.local(dataFolder(options));
+  const folders = await client.api('POST /api/folders/show', { body: { path, isShown: true } });
+  if (options.json) return print(JSON.stringify(folders));
+  print(`Everyone in the house can now see the names of the folders and songs in ${printable(path)}.`);
+}
+
+export async function hide(typed: string, options: FolderOptions): Promise<void> {
+  const path = pathOf(typed);
+  const client = await Client.local(dataFolder(options));
+  const folders = await client.api('POST /api/folders/show', { body: { path, isShown: false } });
+  if (options.json) return print(JSON.stringify(folders));
+  print(`The names in ${printable(path)} are hidden. Its songs are still shared.`);
+}
+
+export async function library(
+  typed: string,
+  words: readonly string[],
+  options: FolderOptions & { readonly off?: boolean },
+): Promise<void> {
+  const path = pathOf(typed);
+  const name = words.length > 0 ? words.join(' ') : null;
+  if ((name === null) !== Boolean(options.off))
+    throw new PeerError('BAD_USAGE', 'give either a name for the library, such as Kids, or --off');
+
+  const client = await Client.local(dataFolder(options));
+  const folders = await client.api('POST /api/folders/library', { body: { path, name } });
+  if (options.json) return print(JSON.stringify(folders));
+  print(printable(name === null ? `${path} is no longer a library.` : `${path} is now in the library ${name}.`));
 }
 
 export async function rescan(options: FolderOptions): Promise<void> {

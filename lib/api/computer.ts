@@ -1,5 +1,5 @@
 // Settings and diagnostics of the computer that serves the API: its music folders, its name and its speaker.
-import { NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { LIBRARY_NAME_CHARACTERS_MAX, NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count, diskPath, id, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import {
@@ -37,6 +37,8 @@ const FoldersSchema = array(
       problem: { ...nullable(text), description: 'Why the folder cannot be read at the moment; null if it can' },
     },
     {
+      isShown: { ...flag, description: 'Whether the house sees the names of the folders and files inside it' },
+      libraries: array(object({ path, label, name: text }), { description: 'The folders in it that are libraries' }),
       problemCause: CauseSchema,
       unreadable: array(UnreadableFolderSchema, { description: 'The first few folders inside it that cannot be read' }),
       moreUnreadable: { ...count, description: 'How many more there are. GET /api/files lists them.' },
@@ -150,6 +152,18 @@ export const computerRoutes = {
     summary: 'Stop sharing a music folder. Its files are not touched.',
     audience: 'machine',
     body: input({ path: diskPath }),
+    response: FoldersSchema,
+  },
+  'POST /api/folders/show': {
+    summary: 'Show the house the names of the folders and songs inside a music folder, or hide them again',
+    audience: 'machine',
+    body: input({ path: diskPath, isShown: flag }),
+    response: FoldersSchema,
+  },
+  'POST /api/folders/library': {
+    summary: 'Make a music folder, or a folder inside one, part of the library with this name. Null undoes that.',
+    audience: 'machine',
+    body: input({ path: diskPath, name: orNull(string({ maxLength: 4 * LIBRARY_NAME_CHARACTERS_MAX })) }),
     response: FoldersSchema,
   },
   'GET /api/folders/lost': {

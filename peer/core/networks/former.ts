@@ -8,12 +8,14 @@
 // - Accounts pass between closed networks of one house only. Everybody on the LAN reads and writes the registers of an
 //   open network. So password hashes stay out of it, and nobody makes an account there that counts when it is closed.
 // - Private data only goes into an open network if a person chose that. people/transfer.ts has the rules.
+// - The names in shown folders never go from a closed network into an open one, or to another house.
 //
 // Merging and copying happen between two sessions. A session that began earlier would show the other computers a state
 // without any user data.
 import { randomBytes } from 'node:crypto';
 import { type Network, NETWORK_HASH_BYTES, storeOf } from '../../../lib/crypto/network-key.ts';
 import { type NetworkId, type PeerId, randomId } from '../../../lib/ids.ts';
+import { SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
 import { uniteKey } from '../../../lib/protocol/kinds.ts';
 import { seededRandom } from '../../../lib/random.ts';
 import type { Clock } from '../../../lib/time.ts';
@@ -81,7 +83,7 @@ export class FormerNetworks {
     const { from, to, exposed = [] } = move;
     // Accounts never enter an open network, and private data only if it is `exposed`. An open network's accounts
     // can't be trusted.
-    if (to === open && ((await this.#hasAccounts(from)) || (await this.#hasRestrictions(from))))
+    if (to === open && (await this.#hasSecrets(from)))
       return this.#mergeWithoutAccounts(move, { exposed, keepsSource: true });
     if (from === open && (await this.#hasAccounts(from)))
       return this.#mergeWithoutAccounts(move, { exposed: 'everyone', keepsSource: false });
@@ -166,6 +168,17 @@ export class FormerNetworks {
     } finally {
       await Promise.all([there, here].map(({ replica }) => replica.close()));
     }
+  }
+
+  async #hasSecrets(key: string): Promise<boolean> {
+    return (await this.#hasAccounts(key)) || (await this.#hasRestrictions(key)) || this.#hasShownFolders(key);
+  }
+
+  async #hasShownFolders(key: string): Promise<boolean> {
+    const { store } = await this.inspect(key);
+    for await (const operations of store.registers(SHOWN_FOLDER_KEY.prefix({})))
+      if (operations.some(({ value }) => value)) return true;
+    return false;
   }
 
   async #hasAccounts(key: string): Promise<boolean> {

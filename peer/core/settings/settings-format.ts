@@ -3,7 +3,7 @@ import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import type { PeerId } from '../../../lib/ids.ts';
-import { OFFSITE_RATE } from '../../../lib/limits.ts';
+import { LIBRARY_NAME_CHARACTERS_MAX, OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { StoredMode } from '../../backup-disks/storage-mode.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
@@ -50,6 +50,29 @@ export interface ReplacementSettings {
   readonly started?: { readonly peer: PeerId; readonly to: string } | undefined;
 }
 
+/** The house to which folders were shown. See this-computer/marks/audience.ts. */
+export interface Audience {
+  /** The hash of its key. */
+  readonly key: string;
+  /** Its network ids, sorted and joined. */
+  readonly ids: string;
+  /** The logical time at which it last forgot this computer; 0 if it never did. */
+  readonly forgottenAt: number;
+}
+
+export interface LibraryMark {
+  readonly path: string;
+  readonly name: string;
+}
+
+/** The paths are those under which the scanner records the folders' files. */
+export interface MarkSettings {
+  /** The music folders whose names the house may see. */
+  readonly shown?: readonly string[];
+  readonly shownTo?: Audience | undefined;
+  readonly libraries?: readonly LibraryMark[];
+}
+
 export interface Stored {
   readonly network?: StoredNetwork;
   /** The network that this machine was in before. */
@@ -73,6 +96,7 @@ export interface Stored {
   /** Signed into this computer's login cookies, so that changing it ends them all. */
   readonly loginSalt?: string;
   readonly replacement?: ReplacementSettings;
+  readonly marks?: MarkSettings | undefined;
 }
 
 type Test = (value: unknown) => boolean;
@@ -92,6 +116,11 @@ const isLan: Test = (value) =>
   isText(value['subnet']) &&
   ['setup', 'confirmed', 'refused'].includes(value['trust'] as string) &&
   [value['leases'], value['upnpIds']].every((list) => list === undefined || listOf(isText)(list));
+const isLibrary: Test = (value) =>
+  isObject(value) &&
+  isPath(value['path']) &&
+  typeof value['name'] === 'string' &&
+  value['name'].length <= LIBRARY_NAME_CHARACTERS_MAX;
 
 /** Each optional field, with its test and what it must be. A field comes after the object that holds it. */
 const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[] = [
@@ -108,6 +137,10 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['replacement', isObject, 'an object'],
   ['replacement.answered', listOf(isText), 'a list of computer IDs'],
   ['replacement.started', (value) => isObject(value) && isPath(value['to']), 'an object with a full path in "to"'],
+  ['marks', isObject, 'an object'],
+  ['marks.shown', listOf(isPath), 'a list of full paths'],
+  ['marks.shownTo', isObject, 'an object'],
+  ['marks.libraries', listOf(isLibrary), 'a list such as [{ "path": "/music/Kids", "name": "Kids" }]'],
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.withDataIn', isPath, 'a full path such as "/mnt/backup"'],

@@ -4,7 +4,14 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
-import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, openNetwork, parseNetworkName, storeOf } from '../../../lib/crypto/network-key.ts';
+import {
+  KEY_BYTES,
+  type Network,
+  NETWORK_HASH_BYTES,
+  openNetwork,
+  parseNetworkName,
+  storeOf,
+} from '../../../lib/crypto/network-key.ts';
 import { type CodePage, codePageNamed } from '../../../lib/text/code-pages.ts';
 import { isUnicode, readUnicode } from '../../../lib/text/unicode.ts';
 import type { Millis } from '../../../lib/time.ts';
@@ -14,7 +21,15 @@ import { readFile } from '../../../storage/gate/fs.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { Exposed, NetworkMove } from './pending-migrations.ts';
-import { type CopySettings, parseSettings, type ReplacementSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
+import {
+  type CopySettings,
+  type MarkSettings,
+  parseSettings,
+  type ReplacementSettings,
+  type StartSettings,
+  type Stored,
+  type StoredNetwork,
+} from './settings-format.ts';
 
 const IDENTITY = 'identity.pem';
 const TOKEN = 'token';
@@ -55,7 +70,11 @@ export class Settings {
       return new Settings(folder, identityFromPem(pem), token.trim(), stored, retryMs);
     } catch (error) {
       if (error instanceof PeerError) throw error;
-      throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot store data in ${folder} (${messageOf(error)}); choose another folder with --data`, { cause: error });
+      throw new PeerError(
+        'DATA_FOLDER_UNUSABLE',
+        `cannot store data in ${folder} (${messageOf(error)}); choose another folder with --data`,
+        { cause: error },
+      );
     }
   }
 
@@ -80,7 +99,11 @@ export class Settings {
     const name = parseNetworkName(stored.name);
     if (stored.key === undefined) return openFrom({ ...stored, name });
     const key = Buffer.from(stored.key, 'hex');
-    if (key.byteLength !== KEY_BYTES) throw new PeerError('BAD_FILE', `the house's key in ${join(this.#folder, SETTINGS)} is damaged; join the house again`);
+    if (key.byteLength !== KEY_BYTES)
+      throw new PeerError(
+        'BAD_FILE',
+        `the house's key in ${join(this.#folder, SETTINGS)} is damaged; join the house again`,
+      );
     return { name, key, open: false };
   }
 
@@ -107,7 +130,7 @@ export class Settings {
   /** Changes some of the options that `start` remembers. */
   async changeStart(changed: StartSettings): Promise<void> {
     // An earlier save may be changing other options.
-    for (let saving; saving !== this.#saving; ) await (saving = this.#saving).catch(() => undefined);
+    for (let saving; saving !== this.#saving;) await (saving = this.#saving).catch(() => undefined);
     await this.saveStart({ ...this.start, ...changed });
   }
 
@@ -140,6 +163,14 @@ export class Settings {
     return this.#save(() => ({ replacement: { ...this.replacement, ...changed } }));
   }
 
+  get marks(): MarkSettings {
+    return this.#stored.marks ?? {};
+  }
+
+  saveMarks(marks: MarkSettings): Promise<void> {
+    return this.#save({ marks: Object.keys(marks).length > 0 ? marks : undefined });
+  }
+
   get loginSalt(): string {
     return this.#stored.loginSalt ?? '';
   }
@@ -160,16 +191,28 @@ export class Settings {
   /** What has not come along yet, because the program was killed or the disk failed. */
   get moves(): readonly NetworkMove[] {
     const { moves } = this.#stored;
-    return Array.isArray(moves) ? moves.filter((move) => [move?.from, move?.to].every((hash) => typeof hash === 'string' && HASH_PATTERN.test(hash))) : [];
+    return Array.isArray(moves)
+      ? moves.filter((move) =>
+          [move?.from, move?.to].every((hash) => typeof hash === 'string' && HASH_PATTERN.test(hash)),
+        )
+      : [];
   }
 
   /** @param along the network that becomes this one, written down with it: one without the other would leave everything behind */
-  saveNetwork(network: Network, along?: Network, { exposed, keepsPrevious }: { readonly exposed?: Exposed | undefined; readonly keepsPrevious?: boolean } = {}): Promise<void> {
+  saveNetwork(
+    network: Network,
+    along?: Network,
+    { exposed, keepsPrevious }: { readonly exposed?: Exposed | undefined; readonly keepsPrevious?: boolean } = {},
+  ): Promise<void> {
     const { networkBefore } = this.#stored;
     const change = this.#changeTo(network, along, exposed);
     // Browsers that were allowed elsewhere must not see a private house. One write does both, so a crash can't skip this.
     const entersPrivate = !network.open && change.network?.key !== this.#stored.network?.key;
-    return this.#save({ ...change, ...(entersPrivate && newLoginSalt()), ...(keepsPrevious && networkBefore && { networkBefore }) });
+    return this.#save({
+      ...change,
+      ...(entersPrivate && newLoginSalt()),
+      ...(keepsPrevious && networkBefore && { networkBefore }),
+    });
   }
 
   /** As `saveNetwork`, of one that is returned to in any case. Never rejects. */
@@ -192,7 +235,9 @@ export class Settings {
 
   /** Both keys are of one house. Never rejects. */
   saveHouse(move: Move): Promise<void> {
-    return this.areOneHouse(move.from, move.to) ? Promise.resolve() : this.#record({ houses: this.#housesWith([move]) });
+    return this.areOneHouse(move.from, move.to)
+      ? Promise.resolve()
+      : this.#record({ houses: this.#housesWith([move]) });
   }
 
   /** More is to be moved before the next session opens. */
@@ -222,10 +267,17 @@ export class Settings {
     const moved = along ? [{ from: storeOf(along), to: storeOf(network), ...(exposed && { exposed }) }] : [];
     const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex'), store };
     const before = this.#stored.network;
-    const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key || before.store !== store);
+    const isOther =
+      before !== undefined && (before.name !== stored.name || before.key !== stored.key || before.store !== store);
     const earlier = this.#stored.openNetworks?.filter((one) => one.name !== name || one.store !== store);
     const opened = open && (store ?? earlier) !== undefined && { openNetworks: [stored, ...(earlier ?? [])] };
-    return { network: stored, ...opened, ...(isOther && { networkBefore: before }), moves: [...this.moves, ...moved], ...(along && { houses: this.#housesWith(moved) }) };
+    return {
+      network: stored,
+      ...opened,
+      ...(isOther && { networkBefore: before }),
+      moves: [...this.moves, ...moved],
+      ...(along && { houses: this.#housesWith(moved) }),
+    };
   }
 
   /** @param moves each joins the houses of both its keys */
@@ -274,14 +326,18 @@ function explainFullDisk(cause: unknown): never {
 
 const newLoginSalt = (): Stored => ({ loginSalt: randomBytes(16).toString('hex') });
 
-const openFrom = ({ name, store = '' }: StoredNetwork): Network => ({ ...openNetwork(name), ...(HASH_PATTERN.test(store) && { store }) });
+const openFrom = ({ name, store = '' }: StoredNetwork): Network => ({
+  ...openNetwork(name),
+  ...(HASH_PATTERN.test(store) && { store }),
+});
 
 async function readOrMake(folder: string, name: string, make: () => string): Promise<string> {
   try {
     // Windows editors may add a byte order mark, or save the file as UTF-16.
     const path = join(folder, name);
     const bytes = await readFile(path);
-    if (!isUnicode(bytes)) throw new PeerError('BAD_FILE', `${path} is not UTF-8 text; save it as UTF-8, or restore it from a backup`);
+    if (!isUnicode(bytes))
+      throw new PeerError('BAD_FILE', `${path} is not UTF-8 text; save it as UTF-8, or restore it from a backup`);
     return readUnicode(bytes);
   } catch (error) {
     if (codeOf(error) !== 'ENOENT') throw error;
@@ -294,7 +350,9 @@ async function readOrMake(folder: string, name: string, make: () => string): Pro
 /** The music folders of the last run, read without creating anything. None if the file is missing or damaged, which `open` deals with. */
 export async function savedFolders(folder: string): Promise<string[]> {
   const path = join(folder, SETTINGS);
-  const stored = await readFile(path).then((bytes) => parseSettings(path, readUnicode(bytes))).catch(() => undefined);
+  const stored = await readFile(path)
+    .then((bytes) => parseSettings(path, readUnicode(bytes)))
+    .catch(() => undefined);
   return [...(stored?.start?.folders ?? []), ...(stored?.start?.addedFolders ?? [])];
 }
 

@@ -34,6 +34,10 @@ export interface MusicFoldersOptions {
     | 'setFolders'
     | 'sharedAs'
   >;
+  readonly marks: {
+    describe(folder: string, musicFolders: readonly string[]): Pick<FolderJson, 'isShown' | 'libraries'>;
+    musicFoldersChanged(): Promise<void>;
+  };
   readonly onChange: () => void;
 }
 
@@ -76,6 +80,10 @@ export class MusicFolders {
     return this.#paths;
   }
 
+  resolved(): Promise<Folder[]> {
+    return this.#resolve(this.#paths);
+  }
+
   async list(): Promise<FolderJson[]> {
     const { folderWarnings, excludedFolders, heldSongs, foldersInBackups } = this.#options.music;
     const folders = await this.#resolve(this.#paths);
@@ -90,6 +98,7 @@ export class MusicFolders {
     return folders.map(({ path, realPath }) => ({
       path,
       label: displayPath(path),
+      ...this.#options.marks.describe(realPath, innermostFirst),
       ...ownProblem(realPath, folderWarnings),
       ...unreadableJson(subfolders.filter((subfolder) => parentOf(subfolder.path) === realPath)),
       leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
@@ -193,6 +202,7 @@ export class MusicFolders {
       addedFolders: [...(await kept(settings.start.addedFolders)), ...added],
     });
     this.#paths = [...(await kept(this.#paths)), ...added];
+    await this.#options.marks.musicFoldersChanged();
   }
 
   /** The display path of another music folder that already shares this folder as a subfolder, if there is one. */

@@ -20,6 +20,16 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'POST /api/folders/remove': ({ core, body }) => core.folders.remove(body.path),
 
+  'POST /api/folders/show': async ({ core, body }) => {
+    await core.marks.setShown(body.path, body.isShown);
+    return core.folders.list();
+  },
+
+  'POST /api/folders/library': async ({ core, body }) => {
+    await core.marks.setLibrary(body.path, body.name);
+    return core.folders.list();
+  },
+
   'POST /api/folders/rescan': async ({ core }) => {
     await core.folders.rescan();
     await core.hooks.afterRescan();

@@ -27,6 +27,7 @@ export interface Installation {
   readonly logins: Pick<Logins, 'invitations'>;
   readonly restore: Pick<Restore, 'start'>;
   readonly folders: { readonly paths: readonly string[]; add(path: string): Promise<unknown> };
+  readonly marks: { hideAll(): Promise<void> };
   readonly network: { close(options: { newKey: boolean }): Promise<{ heldBack?: unknown }> };
   people<T>(work: (people: People) => T | Promise<T>): Promise<T>;
 }
@@ -89,6 +90,7 @@ export class DiskSetup {
       const { owner, ...result } = backup
         ? await withTypedFolders([from], () => this.#restoreData(backup, request))
         : NOTHING;
+      if (!result.question && !request.onlyMissing) await this.#core.marks.hideAll();
       const music = startMusic && !result.question ? await startMusic() : null;
       if (owner) await this.#firstOwner.finish();
       return { ...result, music };
@@ -101,6 +103,7 @@ export class DiskSetup {
       const backup = await backupFor(request);
       const startMusic = await this.#prepareMusic(request, backup);
       if (backup) await withTypedFolders([request.from], () => this.#restoreWithAccounts(backup, request.passwords));
+      await this.#core.marks.hideAll();
       return startMusic();
     });
   }

@@ -345,7 +345,10 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/restore/preview', { body: { machine: peer.core.id, to: t.testdirName } });
   await api('POST /api/restore', { body: { machine: peer.core.id, to: t.testdir() } });
   const folder = { body: { path: (await home(t)).music } };
-  for (const action of ['browse', 'add', 'remove'] as const) await api(`POST /api/folders/${action}`, folder);
+  for (const action of ['browse', 'add'] as const) await api(`POST /api/folders/${action}`, folder);
+  await api('POST /api/folders/show', { body: { ...folder.body, isShown: true } });
+  await api('POST /api/folders/library', { body: { ...folder.body, name: 'Kids' } });
+  await api('POST /api/folders/remove', folder);
   await api('POST /api/folders/rescan');
   await api('GET /api/folders/lost');
   await api('POST /api/folders/trash-lost', folder);

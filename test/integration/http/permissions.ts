@@ -93,6 +93,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/folders/browse': ['machine', DRY],
   'POST /api/folders/add': ['machine', DRY],
   'POST /api/folders/remove': ['machine', DRY],
+  'POST /api/folders/show': ['machine', DRY],
+  'POST /api/folders/library': ['machine', DRY],
   'GET /api/folders/lost': ['machine'],
   'POST /api/folders/trash-lost': ['machine', DRY],
   'POST /api/folders/rescan': ['owner'],

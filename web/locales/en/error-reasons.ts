@@ -9,6 +9,8 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   cannotWrite: ({ folder, why }) => `Couldn’t write to ${folder} (${why}).`,
   sharedByParent: ({ parent }) => `This folder is shared as part of ${parent}. Remove that folder first.`,
   sharedByLink: ({ link }) => `The link ${link} still shares this folder. Delete the link to stop that.`,
+  notInMusicFolder: 'Choose one of this computer’s music folders, or a folder inside one.',
+  builtInLibrary: 'Music and Books are built in. Choose another name.',
   wholeHome: 'That would share your whole home folder. Choose a folder inside it.',
   insideBackup: 'That folder is part of a backup. Choose a folder somewhere else.',
   diskTooSmall: ({ needed, free }) => `Not enough space: ${needed} needed, ${free} available. Choose a larger disk.`,

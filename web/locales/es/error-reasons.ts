@@ -8,6 +8,8 @@ export const errorReasons: Texts['errorReasons'] = {
   cannotWrite: ({ folder, why }) => `No se puede escribir en ${folder} (${diskFailure(why)}).`,
   sharedByParent: ({ parent }) => `Esta carpeta se comparte como parte de ${parent}. Quita antes esa carpeta.`,
   sharedByLink: ({ link }) => `El enlace ${link} sigue compartiendo esta carpeta. Bórralo para evitarlo.`,
+  notInMusicFolder: 'Elige una carpeta de música de este ordenador, o una carpeta que esté dentro de ella.',
+  builtInLibrary: 'Música y Libros ya existen. Elige otro nombre.',
   wholeHome: 'Se compartiría toda tu carpeta personal. Elige una carpeta dentro de ella.',
   insideBackup: 'Esa carpeta forma parte de un respaldo. Elige una carpeta en otro lugar.',
   diskTooSmall: ({ needed, free }) => `Se necesitan ${needed} y solo hay ${free}. Elige un disco más grande.`,

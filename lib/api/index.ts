@@ -2,6 +2,7 @@
 import { alarmRoutes } from './alarms.ts';
 import { artworkRoutes } from './artwork.ts';
 import { backupDiskRoutes } from './backup-disks.ts';
+import { composerRoutes } from './composers.ts';
 import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
 import { correctionRoutes } from './corrections.ts';
@@ -58,6 +59,7 @@ export const routes = {
   ...invitationRoutes,
   ...libraryLimitRoutes,
   ...libraryRoutes,
+  ...composerRoutes,
   ...logRoutes,
   ...machineRoutes,
   ...networkRoutes,

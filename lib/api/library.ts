@@ -91,6 +91,12 @@ const LibrarySchema = object({
 });
 export type LibraryJson = Infer<typeof LibrarySchema>;
 
+const DecadeSchema = object({
+  decade: { ...count, description: 'Its first year, such as 1990' },
+  albums: count,
+  covers: array(id, { description: 'The covers of up to three of its albums' }),
+});
+
 const albums = array(AlbumSchema);
 const artists = array(ArtistSchema);
 
@@ -259,5 +265,11 @@ export const libraryRoutes = {
     params: GenreParamsSchema,
     query: TracksQuerySchema,
     response: TracksSchema,
+  },
+  'GET /api/decades': {
+    summary: 'List the decades that have albums of music, the latest first',
+    audience: 'listener',
+    query: input({}, { library: libraryId }),
+    response: object({ decades: array(DecadeSchema) }),
   },
 } as const satisfies Routes;

@@ -1,6 +1,7 @@
 // The handlers of the core's routes. Each feature in peer/features/ brings its own.
 import { artworkHandlers } from './artwork.ts';
 import { backupDiskHandlers } from './backup-disks.ts';
+import { composerHandlers } from './composers.ts';
 import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
 import { correctionHandlers } from './corrections.ts';
@@ -50,6 +51,7 @@ export const coreHandlers = {
   ...invitationHandlers,
   ...libraryLimitHandlers,
   ...libraryHandlers,
+  ...composerHandlers,
   ...logHandlers,
   ...machineHandlers,
   ...networkHandlers,

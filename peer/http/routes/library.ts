@@ -5,6 +5,7 @@ import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { decadesOf } from '../../../lib/music/browsing.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
@@ -17,7 +18,7 @@ import { type Caller, librariesFor, readableProfile } from '../auth/viewers.ts';
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
 
-const pageOf = ({ limit = LIMIT_DEFAULT, offset = 0 }: Partial<Page>): Page => ({ limit, offset });
+export const pageOf = ({ limit = LIMIT_DEFAULT, offset = 0 }: Partial<Page>): Page => ({ limit, offset });
 const wordsOf = ({ q = '' }: { readonly q?: string }): string => q.trim();
 
 interface Ranked {
@@ -135,5 +136,13 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/genres/:id/songs': async ({ params, query, core }) => {
     const { library } = await core.session();
     return found(await library.tracksOfGenre(params.id, pageOf(query)), 'genre');
+  },
+
+  'GET /api/decades': async (call) => {
+    const libraries = await librariesFor(call, { ...call.query, books: 'without' });
+    const { library } = await call.core.session();
+    const all = { words: '', order: 'year', seed: 0, offset: 0, limit: Infinity } as const;
+    const { albums } = await library.findAlbums({ ...all, libraries });
+    return { decades: decadesOf(albums) };
   },
 };

@@ -10,14 +10,13 @@ import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepar
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { USER_KINDS } from '../../../lib/protocol/kinds.ts';
 import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
-import { flac } from '../../fixtures/audio.ts';
+import { flac, wav } from '../../fixtures/audio.ts';
 import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { openapiOf } from '../../../peer/http/openapi.ts';
 import type { Handlers } from '../../../peer/http/route.ts';
 import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
-import { wav } from '../../fixtures/audio.ts';
 import { demoCrashes } from '../../fixtures/parts/demo-crashes.ts';
 import { damagedHome } from '../../fixtures/faults/damaged-database.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
@@ -147,8 +146,11 @@ async function joinNearby(t: Test): Promise<void> {
 t.test('every JSON route answers, as its schema says', async (t) => {
   const folders = await home(t);
   for (let track = 1; track <= SONGS; track++) {
-    const tags = { title: `Song ${track}`, artist: 'Band', album: 'Album', genre: 'Folk' };
-    writeFileSync(join(folders.music, `${track}.wav`), wav({ seconds: 1, frequency: 200 * track, tags }));
+    const comments = [['COMPOSER', 'Writer'] as const];
+    const tags = { title: `Song ${track}`, artist: 'Band', album: 'Album', genre: 'Folk', comments };
+    // Only the FLAC fixture can name a composer.
+    const [suffix, encode] = track === SONGS ? ['flac', flac] : ['wav', wav];
+    writeFileSync(join(folders.music, `${track}.${suffix}`), encode({ seconds: 1, frequency: 200 * track, tags }));
     writeFileSync(join(folders.music, `${track}.lrc`), '[00:00.10]Hello');
   }
   const jazz = { name: 'Jazz', url: 'http://radio.example/' };
@@ -186,6 +188,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/genres/:id/songs', genre);
   await api('GET /api/tree');
   await api('GET /api/tree/songs');
+  await api('GET /api/decades');
+  await api('GET /api/composers/:id', idOf((await api('GET /api/composers')).composers));
   await api('GET /api/songs/:id', one);
   await api('GET /api/songs/:id/lyrics', one);
   await api('POST /api/songs/:id/lyrics/lookup', one);

@@ -1,0 +1,44 @@
+// Composers and their songs.
+import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { count, id, libraryId, text } from './fields.ts';
+import { TrackSchema } from './library.ts';
+import type { Routes } from './route.ts';
+import { array, type Infer, input, integer, nullable, object, string } from './schema.ts';
+
+const composerId = string({ pattern: '^co-[0-9a-f]{32}$' });
+
+const ComposerSchema = object({
+  id: composerId,
+  name: text,
+  songs: count,
+  cover: { ...nullable(id), description: 'The cover of one of their songs; null if none has one' },
+});
+export type ComposerJson = Infer<typeof ComposerSchema>;
+
+const libraryAndPage = (maximum: number) => ({
+  library: libraryId,
+  limit: integer({ minimum: 1, maximum, description: 'Default: 50' }),
+  offset: { ...count, description: 'Default: 0' },
+});
+
+export const composerRoutes = {
+  'GET /api/composers': {
+    summary: 'List the composers of music by name (paginated)',
+    audience: 'listener',
+    query: input(
+      {},
+      {
+        q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the name' }),
+        ...libraryAndPage(HTTP_PAGE_ALBUMS_MAX),
+      },
+    ),
+    response: object({ total: count, composers: array(ComposerSchema) }),
+  },
+  'GET /api/composers/:id': {
+    summary: 'Get a composer with their songs, album by album (paginated)',
+    audience: 'listener',
+    params: input({ id: composerId }),
+    query: input({}, libraryAndPage(HTTP_PAGE_SONGS_MAX)),
+    response: object({ composer: ComposerSchema, songs: array(TrackSchema) }),
+  },
+} as const satisfies Routes;

@@ -1,0 +1,42 @@
+// Routes for composers.
+import type { ComposerJson, composerRoutes } from '../../../lib/api/composers.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { matching } from '../../../storage/library/matching.ts';
+import { type Composer, composersOf, coverOf, songsBy } from '../../library/composers.ts';
+import { librariesFor } from '../auth/viewers.ts';
+import type { Handlers } from '../route.ts';
+import { found } from '../shared.ts';
+import { pageOf } from './library.ts';
+
+function toComposerJson(composer: Composer, library: Library): ComposerJson {
+  const { id, name, rows } = composer;
+  return { id, name, songs: rows.length, cover: coverOf(composer, library) };
+}
+
+export const composerHandlers: Handlers<typeof composerRoutes> = {
+  'GET /api/composers': async (call) => {
+    const { query, core } = call;
+    const scope = await librariesFor(call, query);
+    const library = await (await core.session()).catalog.soFar();
+
+    const { offset, limit } = pageOf(query);
+    const all = matching(composersOf(library, scope), query.q ?? '', library.version);
+    return {
+      total: all.length,
+      composers: all.slice(offset, offset + limit).map((one) => toComposerJson(one, library)),
+    };
+  },
+
+  'GET /api/composers/:id': async (call) => {
+    const { params, query, core } = call;
+    const scope = await librariesFor(call, query);
+    const session = await core.session();
+    const library = await session.catalog.soFar();
+
+    const { offset, limit } = pageOf(query);
+    const composer = found(composersOf(library, scope).find(({ id }) => id === params.id) ?? null, 'composer');
+
+    const songs = songsBy(composer, library).slice(offset, offset + limit);
+    return { composer: toComposerJson(composer, library), songs: await session.library.tracksOf(songs) };
+  },
+};

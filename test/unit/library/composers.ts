@@ -1,0 +1,57 @@
+// The composers and decades that the library's Browse menu leads to.
+import t from 'tap';
+import { decadesOf } from '../../../lib/music/browsing.ts';
+import { BOOKS, MUSIC } from '../../../lib/music/libraries.ts';
+import { composersOf, songsBy } from '../../../peer/library/composers.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
+
+const by = (title: string, composers: string[], tags: FileOptions = {}) => file(title, { ...tags, composers });
+
+const listed = (library: Library): string[] =>
+  composersOf(library, undefined).map(
+    (one) =>
+      `${one.name}: ${songsBy(one, library)
+        .map(({ title }) => title)
+        .join()}`,
+  );
+
+t.test('a composer has their songs in every spelling, album by album, and a narrator is no composer', async (t) => {
+  const library = libraryWith([
+    by('Finale', ['Zoë Marsh'], { album: 'Late', year: 1990, track: 2 }),
+    by('Loose', ['ZOE MARSH', 'Zoë Marsh'], { album: '' }),
+    by('Overture', ['Zoë Marsh', 'Abel Finch'], { album: 'Late', year: 1990, track: 1 }),
+    by('Study', ['Zoe Marsh'], { album: 'Young', year: 1970 }),
+    by('Chapter', ['Nell Reader', 'Abel Finch'], { album: 'Novel', genre: ['Audiobook'] }),
+    by('Folk song', [], { album: 'Fields' }),
+  ]);
+  t.strictSame(listed(library), ['Abel Finch: Overture', 'Zoë Marsh: Study,Overture,Finale,Loose']);
+});
+
+t.test('the composers are cached, and follow songs that are added, retagged and deleted', async (t) => {
+  const library = libraryWith([by('One', ['Abel']), by('Two', ['Bea']), by('Three', ['Cy'])]);
+  t.equal(composersOf(library, undefined), composersOf(library, undefined));
+
+  putFiles(library, audioNamed('One'), [by('One', ['Cy'], { genre: ['Audiobook'] })]);
+  putFiles(library, audioNamed('Two'), [by('Two', ['Dora'])]);
+  putFiles(library, audioNamed('Four'), [by('Four', ['Abel'])]);
+  t.strictSame(listed(library), ['Abel: Four', 'Cy: Three', 'Dora: Two']);
+  deleteSong(library, audioNamed('Three'));
+  t.strictSame(listed(library), ['Abel: Four', 'Dora: Two']);
+});
+
+t.test('a library lists only its own composers', async (t) => {
+  const library = libraryWith([by('One', ['Abel'])]);
+  t.strictSame(
+    [MUSIC, BOOKS].map((id) => composersOf(library, { ids: [id] }).length),
+    [1, 0],
+  );
+});
+
+t.test('decades count their albums, the latest first, and leave out impossible years', async (t) => {
+  const albums = [1979, 1990, 1999, 1994, 1995, 1996, 0, 97, 9999].map((year) => ({ year, cover: `c${year}` }));
+  t.strictSame(decadesOf([{ year: 1971, cover: null }, ...albums]), [
+    { decade: 1990, albums: 5, covers: ['c1990', 'c1999', 'c1994'] },
+    { decade: 1970, albums: 2, covers: ['c1979'] },
+  ]);
+});

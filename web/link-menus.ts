@@ -1,4 +1,4 @@
-// Gives every tile or link that leads to an album, a playlist or a mix the menu of that page. A right-click, a long
+// Gives every tile or link that leads to an album, a playlist, a mix or a folder its menu. A right-click, a long
 // press and the keyboard's menu key open it.
 import { api } from './api/client.ts';
 import { profile } from './api/session.ts';
@@ -6,6 +6,7 @@ import { afterLongPress } from './components/long-press.ts';
 import { type MenuItem, openMenu } from './components/menu.tsx';
 import { showError } from './components/toast.tsx';
 import { albumMenu } from './pages/library/album.tsx';
+import { folderMenu } from './pages/library/folder-actions.ts';
 import { playlistMenu } from './pages/playlists/playlist-menu.ts';
 import { mixMenu } from './pages/recommendations/mix.tsx';
 import { nameOf } from './widgets/recommendations/mixes-shelf.tsx';
@@ -27,13 +28,18 @@ async function menuOfMix(id: string): Promise<Menu> {
   return [nameOf(page.mix), mixMenu(page)];
 }
 
-const MENUS = { albums: menuOfAlbum, playlists: menuOfPlaylist, mixes: menuOfMix };
+async function menuOfFolder(id: string): Promise<Menu> {
+  const { folder } = await api('GET /api/tree', { query: { folder: id, limit: 1 } });
+  return [folder.name, folderMenu(folder)];
+}
+
+const MENUS = { albums: menuOfAlbum, playlists: menuOfPlaylist, mixes: menuOfMix, folders: menuOfFolder };
 
 /** @returns undefined unless the event is on a link with a menu. Song rows have their own. */
 function loaderFor({ target }: Event): (() => Promise<Menu>) | undefined {
   const link = target instanceof Element ? target.closest('a:not(dialog a, .song a)') : null;
   const [, kind, id] =
-    /^\/(albums|playlists|mixes)\/(?!smart$)([\w-]+)(\?|$)/.exec(link?.getAttribute('href') ?? '') ?? [];
+    /^\/(albums|playlists|mixes|folders)\/(?!smart$)([\w-]+)(\?|$)/.exec(link?.getAttribute('href') ?? '') ?? [];
   return id === undefined ? undefined : () => MENUS[kind as keyof typeof MENUS](id);
 }
 

@@ -11,6 +11,7 @@ const DRAWINGS = {
   genre: '<path d="M4 6h16M4 12h10M4 18h6"/>',
   list: '<path d="M4 6h9M4 11h9M4 16h5M17.5 17V6H21"/><circle cx="15" cy="17" r="2.5"/>',
   filter: '<path d="M4 5h16l-6 7.5V19l-4-2v-4.5z"/>',
+  grid: '<path d="M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z"/>',
   rows: '<path d="M4 5h4v4H4zM4 15h4v4H4zM12 7h8M12 17h8"/>',
   addSongs: '<path d="M18 16V5h3M3 10h8M8 6.5l3.5 3.5L8 13.5"/><circle cx="15" cy="16.5" r="3"/>',
   addToQueue: '<path d="M4 6h16M4 11h16M13 17h7M4 17h5M7 14.5 9.5 17 7 19.5"/>',

@@ -13,6 +13,7 @@ export const {
   backupDisks,
   backups,
   books,
+  browse,
   computer,
   copies,
   correctPage,

@@ -21,7 +21,15 @@ export const home = {
   allNew: 'See all',
   chance: 'Random picks',
   chanceMore: 'Updated daily',
-  kinds: { playlist: 'Playlist', liked: 'Playlist', album: 'Album', artist: 'Artist', mix: 'Mix', station: 'Station' },
+  kinds: {
+    playlist: 'Playlist',
+    liked: 'Playlist',
+    album: 'Album',
+    artist: 'Artist',
+    mix: 'Mix',
+    station: 'Station',
+    folder: 'Folder',
+  },
 };
 
 export const nameField = { yourName: 'Your name', newName: 'New name', save: 'Save' };

@@ -2,6 +2,7 @@
 export * from './backup-disks.ts';
 export * from './backups.ts';
 export * from './books.ts';
+export * from './browse.ts';
 export * from './diagnostics.ts';
 export * from './downloads.ts';
 export * from './error-reasons.ts';

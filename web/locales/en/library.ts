@@ -12,6 +12,7 @@ export const lists = {
     name: 'By name',
     year: 'By year',
     played: 'Most played',
+    random: 'Random',
   },
   artists: { albumArtists: 'Album artists', all: 'All artists' },
   asList: 'Show as list',

@@ -21,7 +21,15 @@ export const home: Texts['home'] = {
   allNew: 'Ver todo',
   chance: 'Selección aleatoria',
   chanceMore: 'Cambia cada día',
-  kinds: { playlist: 'Lista', liked: 'Lista', album: 'Álbum', artist: 'Artista', mix: 'Mix', station: 'Emisora' },
+  kinds: {
+    playlist: 'Lista',
+    liked: 'Lista',
+    album: 'Álbum',
+    artist: 'Artista',
+    mix: 'Mix',
+    station: 'Emisora',
+    folder: 'Carpeta',
+  },
 };
 
 export const nameField: Texts['nameField'] = { yourName: 'Tu nombre', newName: 'Nombre nuevo', save: 'Guardar' };

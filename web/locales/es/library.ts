@@ -10,6 +10,7 @@ export const lists: Texts['lists'] = {
     name: 'Por nombre',
     year: 'Por año',
     played: 'Más escuchados',
+    random: 'Al azar',
   },
   artists: { albumArtists: 'Artistas de álbumes', all: 'Todos los artistas' },
   asList: 'Mostrar como lista',

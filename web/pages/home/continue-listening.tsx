@@ -155,7 +155,8 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
   const { song, source, told, button, goOn, restart } = stopped;
   // The queue has the name from when it was started, which may have changed since.
   const known = recent.find((one) => one.href === source?.href.split('?')[0]);
-  const isChosen = source !== undefined && /^\/(playlists|artists|mixes|liked|genres|radio)/.test(source.href);
+  const isChosen =
+    source !== undefined && /^\/(playlists|artists|mixes|liked|genres|composers|folders|radio)/.test(source.href);
   const album = {
     name: song.album || titleOf(song),
     href: song.albumId == null ? '/playing' : `/albums/${song.albumId}`,

@@ -1,19 +1,33 @@
 // The list of albums.
+import { signal } from '@preact/signals';
 import type { AlbumJson } from '../../../lib/api/library.ts';
-import { EmptyList } from '../../components/empty-state.tsx';
-import { artistPage, lists as words } from '../../locales/later-texts.ts';
+import { store, stored } from '../../api/stored.ts';
+import { Button } from '../../components/controls.tsx';
+import { EmptyList, EmptyState } from '../../components/empty-state.tsx';
+import { artistPage, browse, lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
+import { useAlbumFilters } from './album-filters.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { sortOption, useListsDownloads } from '../../widgets/library/filters.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
-const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
+const ORDERS = ['newest', 'artist', 'name', 'year', 'played', 'random'] as const;
+
+const SEED = 'albums-seed';
+const SEEDS = 2 ** 31;
+/** The random order stays until the listener draws another, so that pages fit together and Back finds its place. */
+const seed = signal(Number(stored(SEED)) || 0);
+
+function drawOrder(): void {
+  seed.value = Math.floor(Math.random() * SEEDS);
+  store(SEED, String(seed.value));
+}
 
 export const withYear = ({ year, artist }: AlbumJson): string =>
   `${year || artistPage.noYear} · ${artist || common.unknownArtist}`;
@@ -35,21 +49,47 @@ export function Albums() {
   const [choice] = useChoice();
   const listsDownloads = useListsDownloads();
   const orders = ORDERS.filter((one) => one !== 'played' || !listsDownloads);
-  // Only links lead to the random order.
-  const [order, chooseOrder] = useRememberedChoice('order', [...orders, 'random']);
-  const query = { q: choice.q, order, books: 'without' } as const;
+  const [order, chooseOrder] = useRememberedChoice('order', orders);
+  const isRandom = order === 'random';
+  const sortBy = (wanted: typeof order): void => {
+    if (wanted === 'random') drawOrder();
+    chooseOrder(wanted);
+  };
+
+  const { genre, decade, items: filters } = useAlbumFilters();
+  const query = {
+    q: choice.q,
+    order,
+    seed: isRandom ? seed.value : undefined,
+    genre,
+    decade,
+    books: 'without',
+  } as const;
   const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, choice.only);
 
   return (
     <ListPage
       {...chosen}
       title={common.albumsPage}
-      heading={words.albumOrders[order as 'newest'] ?? common.albumsPage}
+      heading={words.albumOrders[order]}
       filter={words.filterAlbums}
       tile={(album) => <AlbumTile album={album} detail={order === 'year' ? withYear(album) : undefined} />}
       action={<UploadLink />}
-      nothing={<NoAlbums {...choice} order={order} />}
-      orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => chooseOrder(one)))}
-    />
+      nothing={
+        genre || decade ? (
+          <EmptyState title={browse.noneFit} text={browse.noneFitMore} />
+        ) : (
+          <NoAlbums {...choice} order={order} />
+        )
+      }
+      filters={filters}
+      orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => sortBy(one)))}
+    >
+      {isRandom && (
+        <Button icon="shuffle" onClick={drawOrder}>
+          {browse.reshuffle}
+        </Button>
+      )}
+    </ListPage>
   );
 }

@@ -1,6 +1,7 @@
-// The page of a decade's albums, which a search leads to.
+// The page of a decade's albums.
 import type { VNode } from 'preact';
 import { useRoute } from 'preact-iso';
+import { isDecade } from '../../../lib/music/browsing.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { genrePages as words, lists } from '../../locales/later-texts.ts';
@@ -12,7 +13,7 @@ import { PlayButton } from '../../widgets/library/play-button.tsx';
 
 export function Decade(): VNode {
   const { id: year = '' } = useRoute().params;
-  const decade = /^[12]\d\d0$/.test(year) ? Number(year) : undefined;
+  const decade = [Number(year)].find(isDecade);
   const { value: albums, error } = useDecadeAlbums(decade);
   if (!decade || albums?.length === 0) return <EmptyList title={lists.noAlbums} text={lists.noAlbumsMore} />;
   if (!albums) return error ? <LoadError error={error} /> : <div aria-busy="true" />;

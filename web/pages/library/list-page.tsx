@@ -1,5 +1,5 @@
 // The shared layout of the album and artist lists.
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
@@ -36,6 +36,10 @@ interface ListPageProps<T> extends Chosen<T> {
   /** A button after the filters, which phones have no room for. */
   readonly action?: VNode;
   readonly orders?: readonly MenuItem[];
+  /** Filters that only this list has. */
+  readonly filters?: readonly MenuItem[];
+  /** Buttons that phones show too. */
+  readonly children?: ComponentChildren;
 }
 
 export function ListPage<T>({
@@ -51,9 +55,12 @@ export function ListPage<T>({
   nothing,
   action,
   orders = [],
+  filters = [],
+  children,
 }: ListPageProps<T>) {
   const [{ q = '', only }, choose] = useChoice();
-  const empty = useDownloadedOnly() && !q && !only ? <NoDownloads /> : nothing;
+  const isFiltered = q || only || filters.some(({ isChecked }) => isChecked);
+  const empty = useDownloadedOnly() && !isFiltered ? <NoDownloads /> : nothing;
   const { isWaiting, total } = items;
   const computers = useComputerItems();
   const liked = likedFilter(only === 'loved', () => choose({ only: only === 'loved' ? undefined : 'loved' }));
@@ -70,9 +77,10 @@ export function ListPage<T>({
         title={title}
         amount={isWaiting ? '' : number(total.value)}
         field={{ label: filter, value: q, onInput: (text) => choose({ q: text }) }}
-        filters={[useDownloadedFilter(), liked, ...computers.filters]}
+        filters={[useDownloadedFilter(), liked, ...filters, ...computers.filters]}
         options={[view, ...orders, ...computers.options]}
       >
+        {children}
         {action && <span class="wide">{action}</span>}
       </LibraryBar>
       {!sections && <h2 class="unseen">{heading}</h2>}

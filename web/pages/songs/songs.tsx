@@ -39,7 +39,7 @@ import {
 } from './list.ts';
 import './songs.css';
 import { AlbumCell, ArtistLinks } from '../../widgets/song-list/links.tsx';
-import type { List, LongItems } from '../../widgets/song-list/list.ts';
+import { type List, longItemsOf } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import { CHOSEN_COMPUTER_HREF } from '../../../lib/playback/hidden-in-shuffle.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -227,16 +227,7 @@ export function Songs() {
     refreshSongs();
   });
 
-  const items = useMemo(
-    (): LongItems<ListedSong> => ({
-      total: list.total,
-      version: list.version,
-      at: (index) => list.at(index),
-      want: (first, last) => list.want(first, last),
-      between: (first, last) => list.slice(first, last - first + 1),
-    }),
-    [list],
-  );
+  const items = useMemo(() => longItemsOf(list), [list]);
 
   // Rows with a `numberOf` have no cover, and only phones show covers here.
   return (

@@ -19,13 +19,13 @@ interface Row {
 }
 
 interface Page {
-  readonly about: Pick<Download, 'name' | 'album' | 'playlist' | 'mix'>;
+  readonly about: Pick<Download, 'name' | 'album' | 'playlist' | 'mix' | 'isGone'>;
   readonly rows: readonly Row[];
   /** The halves of an album that has been split since it was downloaded. */
   readonly splitInto?: readonly string[] | undefined;
 }
 
-async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
+async function pageOf({ href, name, songs: stored }: Download, offset: number): Promise<Page> {
   const [, kind, id = ''] = href.split('/');
   if (kind === 'playlists') {
     const { items, ...playlist } = await askComputer('GET /api/playlists/:id', {
@@ -42,6 +42,13 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
   if (kind === 'liked') {
     const { stars } = await askComputer('GET /api/stars', { query: { profile: profile.peek(), offset, limit } });
     return { about: { name }, rows: stars };
+  }
+  if (kind === 'folders') {
+    const query = { folder: id || undefined, offset, limit };
+    const { total, songs } = await askComputer('GET /api/tree/songs', { query });
+    // Hiding makes other folders go but only empties the top one, whose download keeps its songs as theirs do.
+    const kept = total === 0 ? stored.slice(offset, offset + limit) : songs;
+    return { about: { name, ...(total === 0 && { isGone: true }) }, rows: kept.map((song) => ({ song })) };
   }
   const { album, tracks, splitInto } = await askComputer('GET /api/albums/:id', { params: { id } });
   const rows = tracks.slice(offset, offset + limit).map((song) => ({ song }));

@@ -30,9 +30,14 @@ export const isAt = (path: string, place: string): boolean => path === place || 
 export const isLibraryPage = (path: string): boolean =>
   path in LIBRARY_CHIPS || path === ALL_DOWNLOADS || path === WISHLIST;
 
+/** The library's Browse menu leads to these. */
+const BROWSE_PAGES = ['/folders', '/genres', '/decades', '/composers'];
+
 /** Includes the pages of albums, playlists and so on. */
 export const isInLibrary = (path: string): boolean =>
-  [...Object.keys(LIBRARY_CHIPS), ALL_DOWNLOADS, '/liked', WISHLIST].some((place) => isAt(path, place));
+  [...Object.keys(LIBRARY_CHIPS), ...BROWSE_PAGES, ALL_DOWNLOADS, '/liked', WISHLIST].some((place) =>
+    isAt(path, place),
+  );
 
 export function rememberLibraryPage(path: string): void {
   if (path in LIBRARY_CHIPS) store(LAST_LIBRARY_PAGE, path);

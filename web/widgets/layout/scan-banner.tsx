@@ -7,7 +7,7 @@ import { ScanNotice } from '../scans/scan-notice.tsx';
 import { isAt, isInLibrary } from './places.ts';
 
 const showsLibrary = (path: string): boolean =>
-  path === '/' || isInLibrary(path) || ['/search', '/genres', '/like'].some((place) => isAt(path, place));
+  path === '/' || isInLibrary(path) || ['/search', '/like'].some((place) => isAt(path, place));
 
 export function ScanBanner(): VNode | null {
   const { path } = useLocation();

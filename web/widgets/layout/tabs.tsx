@@ -22,7 +22,6 @@ interface Place {
 const OWN_PAGES: Readonly<Record<string, Tab>> = {
   '/': 'home',
   '/search': 'search',
-  '/genres': 'search',
   '/restore': 'house',
   '/recovery': 'house',
 };

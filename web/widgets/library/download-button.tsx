@@ -1,4 +1,4 @@
-// Downloads an album, a playlist, a mix or Liked Songs to this device, and then links to its progress.
+// Downloads an album, a playlist, a mix, a folder or Liked Songs to this device, and then links to its progress.
 import type { VNode } from 'preact';
 import { canOpenOffline } from '../../api/offline.ts';
 import { IconButton } from '../../components/controls.tsx';

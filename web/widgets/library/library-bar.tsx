@@ -9,6 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { type MenuItem, openMenu, usableItems } from '../../components/menu.tsx';
 import { downloads, lists as words } from '../../locales/later-texts.ts';
 import { useDownloadedOnly } from '../layout/places.ts';
+import { BrowseButton } from './browse-button.tsx';
 
 interface LibraryBarProps {
   readonly title: string;
@@ -68,6 +69,7 @@ export function LibraryBar({ title, amount, field, filters, options = [], childr
             {words.menu}
           </Button>
         )}
+        <BrowseButton />
         {children}
       </div>
       {needsWarning && (

@@ -10,6 +10,14 @@ export interface LongItems<T> extends Pick<Pages<T>, 'at' | 'total' | 'version' 
   indexOf?(key: string): number;
 }
 
+export const longItemsOf = <T>(pages: Pages<T>): LongItems<T> => ({
+  total: pages.total,
+  version: pages.version,
+  at: (index) => pages.at(index),
+  want: (first, last) => pages.want(first, last),
+  between: (first, last) => pages.slice(first, last - first + 1),
+});
+
 export interface Move<T> {
   readonly item: T;
   readonly from: number;

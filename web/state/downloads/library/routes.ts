@@ -4,10 +4,11 @@ import type { RecentSourceJson } from '../../../../lib/api/plays.ts';
 import type { Input, JsonRoute, Output } from '../../../../lib/api/request.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
-import { decadeOf } from '../../../../lib/music/browsing.ts';
+import { decadeOf, decadesOf } from '../../../../lib/music/browsing.ts';
 import { letterOffsets } from '../../../../lib/music/letters.ts';
 import { splitDisc } from '../../../../lib/music/names.ts';
 import { hasOnlyBooks, isStoredBook, unfinishedFirst } from './books.ts';
+import { storedFolder } from './folders.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
@@ -38,6 +39,9 @@ interface Page {
 const version = 0;
 /** The number of albums, artists, genres and playlists in a search result. */
 const GROUP = { limit: 6 };
+
+/** Only the downloads list folders on Home, so the API doesn't name this kind. */
+const FOLDER = 'folder' as RecentSourceJson['kind'];
 
 const pageOf = <T>(items: readonly T[], { offset = 0, limit = 50 }: Page): T[] => items.slice(offset, offset + limit);
 const trackOf = (song: SongJson): TrackJson => ({
@@ -123,6 +127,30 @@ const handlers: Handlers = {
     return found && tracksPage(shuffled(found.songs, 0), call.query);
   },
 
+  'GET /api/decades': ({ library }) => ({
+    decades: decadesOf(library.albums().filter(({ id }) => !isStoredBook(library, id))),
+  }),
+
+  'GET /api/tree': ({ library, query: { folder: id, offset = 0, limit = 50 } }) => {
+    const stored = storedFolder(library, id);
+    if (!stored) return undefined;
+
+    const { folder, folders, ownSongs } = stored;
+    const firstSong = offset - folders.length;
+    return {
+      folder,
+      parents: [],
+      totalFolders: folders.length,
+      totalSongs: ownSongs.length,
+      folders: pageOf(folders, { offset, limit }),
+      songs: ownSongs.slice(Math.max(0, firstSong), Math.max(0, firstSong + limit)).map(trackOf),
+    };
+  },
+  'GET /api/tree/songs': ({ library, query }) => {
+    const stored = storedFolder(library, query.folder);
+    return stored && tracksPage(stored.allSongs, query);
+  },
+
   'GET /api/songs': async (call) => {
     const all = await songList(call);
     const songs = pageOf(all ?? [], call.query).map((song) => ({ ...song, plays: 0 }));
@@ -187,7 +215,8 @@ const handlers: Handlers = {
     );
     const sources = pageOf(lists, query).map(({ href, name, songs, mix, playlist }): RecentSourceJson => {
       const album = library.album(href.replace('/albums/', ''));
-      const kind = album ? 'album' : mix ? 'mix' : href === '/liked' ? 'liked' : 'playlist';
+      const otherKind = href.startsWith('/folders') ? FOLDER : href === '/liked' ? 'liked' : 'playlist';
+      const kind = album ? 'album' : mix ? 'mix' : otherKind;
       return { kind, href, name, album, cover: playlist?.cover ?? songs.find(({ cover }) => cover)?.cover ?? null };
     });
     return { firstPlayedAtMs: null, songs: [], albums: [], sources };

@@ -1,0 +1,27 @@
+// Texts about browsing the library by genre, decade, composer and folder.
+
+export const browse = {
+  title: 'Browse',
+  by: 'Browse library',
+  genre: 'Genre',
+  decade: 'Decade',
+  decades: 'Decades',
+  composers: 'Composers',
+  filterComposers: 'Filter composers',
+  noDecades: 'No decades yet',
+  noComposers: 'No composers yet',
+  fromTags: 'They are read from the tags in your music files.',
+  composerGone: 'Composer not found',
+  reshuffle: 'New random order',
+  noneFit: 'No albums match these filters',
+  noneFitMore: 'Clear a filter to see more.',
+  folders: 'Folders',
+  subfolders: 'Subfolders',
+  parents: 'Parent folders',
+  noFolders: 'No folders are shown yet',
+  noFoldersMore: 'The names of your folders and files stay private until you show a music folder on its computer.',
+  chooseFolders: 'Choose folders to show',
+  folderGone: 'Folder not found',
+  folderGoneMore: 'It may have been renamed, moved or hidden.',
+  tooLarge: (songs: string): string => `A playlist holds up to ${songs} songs. Choose a smaller folder.`,
+};

@@ -18,6 +18,7 @@ function declareBrowsing(program: Command): void {
     .description('Search for songs, or list them all')
     .argument('[words...]', 'Search terms (default: all songs)')
     .option('--limit <n>', 'Maximum number of songs to show')
+    .option('--files', "Show where each song's files are")
     .option('--json', 'Output as JSON')
     .addHelpText('after', '\nThe COPIES column shows how many online computers have each song.')
     .addHelpText('after', examples('search paper lanterns'))

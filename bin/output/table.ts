@@ -85,12 +85,17 @@ export interface SongTableOptions extends Look {
   readonly total: number | null;
   /** Number of machines that can play each song now. */
   readonly machines: readonly number[];
+  /** Printable lines to put below each song. */
+  readonly notes?: readonly (readonly string[])[] | undefined;
 }
 
 /** Stands in the column ON for a song whose machines are all switched off. */
 const OFF = 'offline';
 
-export function songTable(songs: readonly SongJson[], { width, colors, total, machines }: SongTableOptions): string {
+export function songTable(
+  songs: readonly SongJson[],
+  { width, colors, total, machines, notes }: SongTableOptions,
+): string {
   if (songs.length === 0) return 'No songs found';
   const columns: Column[] = [
     { name: 'TITLE', share: 4, paint: colors.bold },
@@ -113,8 +118,10 @@ export function songTable(songs: readonly SongJson[], { width, colors, total, ma
     String(machines[i] || OFF),
     shortId(song.id),
   ]);
+  const [heading, ...lines] = table(columns, rows, { width, colors });
   return [
-    ...table(columns, rows, { width, colors }),
+    heading,
+    ...lines.flatMap((line, i) => [line, ...(notes?.[i] ?? [])]),
     ...moreLine((total ?? songs.length) - songs.length, 'song', colors),
   ].join('\n');
 }

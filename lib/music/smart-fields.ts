@@ -15,6 +15,7 @@ interface FieldsByKind {
     | 'disc'
     | 'length'
     | 'size'
+    | 'files'
     | 'bitrate'
     | 'sampleRate'
     | 'bitDepth'

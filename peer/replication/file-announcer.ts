@@ -8,7 +8,7 @@ import { cueTrackId } from '../../storage/library/entries.ts';
 import type { KnownFile, LossCause } from '../../storage/scanner/known-files.ts';
 import type { OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
-import { fullerTracks } from './stored-descriptions.ts';
+import { fullerTracks, withTimesStored } from './stored-descriptions.ts';
 
 /** What a path held before and after a change. The file store already reflects it. */
 export interface ScanChange extends LossCause {
@@ -82,6 +82,6 @@ export class FileAnnouncer {
     const copies = await this.#files.copiesOf(file);
     const whole = mostComplete(copies.flatMap(({ description }) => description ?? []));
     const tracks = copies.map(({ cue }) => cue?.tracks ?? []).reduce(fullerTracks, []);
-    return whole && { whole, tracks, paths: copies.length };
+    return whole && { whole: withTimesStored(whole, copies), tracks, paths: copies.length };
   }
 }

@@ -422,8 +422,15 @@ export class KnownFiles {
     const { listener } = this.#options;
     if (before?.description) {
       if (!after.description) await listener.onLost(before);
-      else if (!isDescribedAlike(before, after)) await listener.onChanged(before, after, manifest, cause);
+      else if (!isDescribedAlike(before, after) || (await this.#mayBeRelinked(before, after)))
+        await listener.onChanged(before, after, manifest, cause);
     } else if (after.description && manifest) await listener.onFound(after, manifest);
+  }
+
+  /** Whether a duplicate may have been replaced by a link, or the reverse. That changes how often its file is stored. */
+  async #mayBeRelinked(before: KnownFile, { inode, description }: KnownFile): Promise<boolean> {
+    if (before.inode === inode || !description) return false;
+    return (await this.#options.store.pathsOfSong(description.song)).length > 1;
   }
 
   #removeFromIndex(path: string): void {

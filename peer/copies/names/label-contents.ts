@@ -48,15 +48,17 @@ export function mergeNames({ earlier, newNames, originals }: NameFacts): FileNam
   return (owned.length > 0 ? owned : others).sort((a, b) => a.computer.localeCompare(b.computer, 'en'));
 }
 
+/** A label describes the file itself, so it stays the same when its owner gains or loses a duplicate. */
+const labelText = ({ timesStored: _, ...description }: FileDescription): string =>
+  Buffer.from(encodeHolding(description)).toString('base64');
+
 export function labelFor(facts: FileFacts): LabelledFile {
   const { file, song, previous, holdings } = facts;
   const all = holdings.filter(({ description }) => description.file === file);
   const originals = all.filter(isFile);
   const used = originals.length > 0 ? all.filter(({ description }) => description.goneAtMs === undefined) : all;
   const [whole] = used.flatMap(({ description }) => (description.excerpt ? [] : description)).sort(compareCompleteness);
-  const descriptions = whole
-    ? [whole, ...cueTracksOf(used)].map((each) => Buffer.from(encodeHolding(each)).toString('base64'))
-    : (previous?.descriptions ?? []);
+  const descriptions = whole ? [whole, ...cueTracksOf(used)].map(labelText) : (previous?.descriptions ?? []);
   return {
     file,
     song,

@@ -112,7 +112,7 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
 
   await choose('Gust', 'Details');
   await page
-    .getByText(/Stored on .*attic/)
+    .getByText(/Original on .*attic/)
     .nth(1)
     .waitFor();
   t.same(await page.locator('.song-formats b').allTextContents(), ['FLAC', 'MP3']);

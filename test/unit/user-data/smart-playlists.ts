@@ -65,6 +65,7 @@ function song(title: string, { file, tags, ...told }: Told = {}): Facts {
   return {
     id,
     file: libraryWith([{ ...describeFile({ song: id, title, ...tags }), ...file }]).song(id)!,
+    files: 1,
     addedAt: ago(400),
     plays: 0,
     heardAt: 0,
@@ -686,7 +687,7 @@ t.test('a Navidrome file with deep nesting or objects in odd places is refused a
 });
 
 t.test('what is written for Navidrome gives the same rules when it is read', async (t) => {
-  const isKnownThere = (each: Rules): boolean => !/"skips"|"by":"clean"/.test(JSON.stringify(each));
+  const isKnownThere = (each: Rules): boolean => !/"skips"|"files"|"by":"clean"/.test(JSON.stringify(each));
   fc.assert(
     fc.property(rules.filter(isKnownThere), (each) =>
       assert.deepEqual(readNsp(Buffer.from(toNsp(each, 'Quay'))), { name: 'Quay', comment: '', rules: each }),

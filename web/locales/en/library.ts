@@ -163,6 +163,10 @@ export const songDetails = {
   bits: (bits: number): string => `${bits}-bit`,
   channels: (count: number): string => ['Mono', 'Stereo'][count - 1] ?? `${count} channels`,
   storedOn: (computers: string): string => `Stored on ${computers}`,
+  originalsOn: (count: number, computer: string): string =>
+    plural(count, { one: `Original on ${computer}`, other: `${count} originals on ${computer}` }),
+  copiesOn: (count: number, computers: string): string =>
+    plural(count, { one: `Copy on ${computers}`, other: `Copies on ${computers}` }),
   offline: (computer: string): string => `${computer} (offline)`,
   downloading: (song: string): string => `Saving ${song} as a file`,
 };

@@ -43,6 +43,7 @@ export const smartRules = {
     changed: 'Date modified',
     length: 'Duration',
     size: 'Size',
+    files: 'Files on one computer',
     codec: 'Codec',
     fileType: 'File type',
     bitrate: 'Bitrate',

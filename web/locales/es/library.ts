@@ -157,6 +157,9 @@ export const songDetails: Texts['songDetails'] = {
   bits: (bits) => `${bits} bits`,
   channels: (count) => ['Mono', 'Estéreo'][count - 1] ?? `${count} canales`,
   storedOn: (computers) => `Guardada en ${computers}`,
+  originalsOn: (count, computer) =>
+    plural(count, { one: `Original en ${computer}`, other: `${count} originales en ${computer}` }),
+  copiesOn: (count, computers) => plural(count, { one: `Copia en ${computers}`, other: `Copias en ${computers}` }),
   offline: (computer) => `${computer} (sin conexión)`,
   downloading: (song) => `Guardando ${song} como archivo`,
 };

@@ -36,6 +36,7 @@ export const smartRules: Texts['smartRules'] = {
     changed: 'Fecha de modificación',
     length: 'Duración',
     size: 'Tamaño',
+    files: 'Archivos en un mismo ordenador',
     codec: 'Códec',
     fileType: 'Tipo de archivo',
     bitrate: 'Tasa de bits',

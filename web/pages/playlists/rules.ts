@@ -36,6 +36,7 @@ export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   changed: 'date',
   length: 'number',
   size: 'number',
+  files: 'number',
   codec: 'text',
   fileType: 'text',
   bitrate: 'number',
@@ -66,7 +67,7 @@ export type { FieldName };
 export const OFFERED: readonly FieldName[] = [
   ...(['starred', 'genre', 'artist', 'album', 'title', 'year', 'plays', 'heard', 'added', 'rating', 'length'] as const),
   ...(['playlist', 'composer', 'skips', 'bitrate', 'lyrics', 'cover', 'compilation'] as const),
-  ...(['explicit', 'bpm', 'mood', 'comment', 'grouping', 'tagPath'] as const),
+  ...(['explicit', 'bpm', 'mood', 'comment', 'grouping', 'tagPath', 'files'] as const),
 ];
 
 export type Operator =

@@ -1,6 +1,8 @@
-// The encodings of a song, and the computers that have each of them.
+// The encodings of a song, and where the originals and copies of each are.
+import { useEffect, useState } from 'preact/hooks';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
-import type { SongJson } from '../../../lib/api/songs.ts';
+import type { SongFileJson, SongJson } from '../../../lib/api/songs.ts';
+import { api } from '../../api/client.ts';
 import { shownName } from '../../api/computer-names.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -22,37 +24,88 @@ const qualityOf = ({ sourceCodec, bitrate, samplesPerSecond, bitsPerSample, chan
     .filter(Boolean)
     .join(' · ');
 
-function Format({ song, computers }: { readonly song: SongJson; readonly computers: readonly ComputerJson[] }) {
-  const codec = song.sourceCodec ?? song.codec;
-  const names = computers
-    .filter(({ id }) => song.providers.includes(id))
-    .map(({ id, name, online }) => (online ? shownName({ id, name }) : words.offline(shownName({ id, name }))));
+interface Whereabouts {
+  readonly computers: readonly ComputerJson[];
+  /** The originals of all encodings; undefined until a computer has listed them. */
+  readonly files: readonly SongFileJson[] | undefined;
+}
+
+const nameOf = (computer: ComputerJson): string =>
+  computer.online ? shownName(computer) : words.offline(shownName(computer));
+
+/** The computers with originals of one encoding, their paths, and then the computers that only have a copy. */
+function Places({ song, computers, files }: Whereabouts & { readonly song: SongJson }) {
+  const originalsOn = ({ id }: ComputerJson): readonly SongFileJson[] =>
+    files?.filter(({ encoding, computer }) => encoding === song.id && computer === id) ?? [];
+  const owners = computers.filter((computer) => originalsOn(computer).length > 0);
+  const others = computers.filter((computer) => song.providers.includes(computer.id) && !owners.includes(computer));
+  const otherNames = others.map(nameOf).join(', ');
+
   return (
-    <li class="line">
-      <div>
-        <b>{(codec || song.suffix)?.toUpperCase()}</b>
-        <p class="soft small">{qualityOf(song)}</p>
-        {names.length > 0 && <p class="small">{words.storedOn(names.join(', '))}</p>}
+    <div class="song-places small">
+      {owners.map((computer) => (
+        <div key={computer.id}>
+          <p>{words.originalsOn(originalsOn(computer).length, nameOf(computer))}</p>
+          {originalsOn(computer).map(
+            ({ location }, i) =>
+              location && (
+                <p key={i} class="song-path soft" dir="ltr">
+                  {location}
+                </p>
+              ),
+          )}
+        </div>
+      ))}
+      {others.length > 0 && <p>{files ? words.copiesOn(others.length, otherNames) : words.storedOn(otherNames)}</p>}
+    </div>
+  );
+}
+
+function Format({ song, ...whereabouts }: Whereabouts & { readonly song: SongJson }) {
+  const codec = song.sourceCodec ?? song.codec;
+  return (
+    <li>
+      <div class="line">
+        <div>
+          <b>{(codec || song.suffix)?.toUpperCase()}</b>
+          <p class="soft small">{qualityOf(song)}</p>
+        </div>
+        <Button icon="download" class="push" onClick={() => void download(song).catch(showError)}>
+          {songMenu.download}
+        </Button>
       </div>
-      <Button icon="download" class="push" onClick={() => void download(song).catch(showError)}>
-        {songMenu.download}
-      </Button>
+      <Places song={song} {...whereabouts} />
     </li>
   );
 }
 
-function OtherFormat({ id, computers }: { readonly id: string; readonly computers: readonly ComputerJson[] }) {
+function OtherFormat({ id, ...whereabouts }: Whereabouts & { readonly id: string }) {
   const { value: song } = useQuery('GET /api/songs/:id', { params: { id } }).value;
-  return song === undefined ? null : <Format song={song} computers={computers} />;
+  return song === undefined ? null : <Format song={song} {...whereabouts} />;
+}
+
+/** Asks again whenever the song has been fetched again. Without a connection, the files stay unknown. */
+function useFiles(song: SongJson): Whereabouts['files'] {
+  const [files, setFiles] = useState<Whereabouts['files']>();
+  useEffect(() => {
+    const gone = new AbortController();
+    api('POST /api/songs/files', { body: { songs: [song.id] }, signal: gone.signal }).then(
+      (response) => setFiles(response.files),
+      () => undefined,
+    );
+    return () => gone.abort();
+  }, [song]);
+  return files;
 }
 
 export function Formats({ song }: { readonly song: SongJson }) {
   const { value: computers = [] } = useQuery('GET /api/computers', {}, ['members']).value;
+  const files = useFiles(song);
   return (
     <ul class="song-formats">
-      <Format song={song} computers={computers} />
+      <Format song={song} computers={computers} files={files} />
       {song.versions?.map((id) => (
-        <OtherFormat key={id} id={id} computers={computers} />
+        <OtherFormat key={id} id={id} computers={computers} files={files} />
       ))}
     </ul>
   );

@@ -1,4 +1,4 @@
-// Describes the songs and albums that Split or merge lists. Paths are private, so none is ever shown.
+// Describes the songs and albums that Split or merge lists.
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';

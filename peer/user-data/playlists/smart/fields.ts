@@ -27,6 +27,8 @@ export interface Facts extends Heard {
     Row,
     'tags' | 'furtherDetails' | 'format' | 'durationMs' | 'sizeBytes' | 'bitrate' | 'changedSeconds' | 'cover'
   > & { readonly isExplicit?: boolean; readonly position?: number };
+  /** The largest number of files that one computer has of the song. */
+  readonly files: number;
   /** Time at which the first file of the song came to the network. */
   readonly addedAt: WallClock;
   readonly skips: number;
@@ -166,6 +168,7 @@ export const FIELDS = {
   },
   /** Bytes. */
   size: { kind: 'number', words: 'size', of: ({ file }) => file.sizeBytes },
+  files: { kind: 'number', words: 'files', of: ({ files }) => files },
   /** Thousands of bits per second. */
   bitrate: {
     kind: 'number',

@@ -3,11 +3,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SongId } from '../../../../lib/ids.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
+import { mostFilesOnOneComputer } from '../../../../storage/library/file-counts.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import type { Facts, Heard } from './fields.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Rules } from './rules.ts';
-import { usesTotals } from './sources.ts';
+import { usesAny, usesTotals } from './sources.ts';
 
 const NEVER: Heard = { plays: 0, heardAt: 0 };
 
@@ -38,6 +39,7 @@ export function factsFor(library: Library, listening: Listening, rules: Rules): 
   const { plays, skips, stars, ratings, playlists } = listening;
   const { recordings } = library;
   const withTotals = usesTotals(rules);
+  const withFiles = usesAny(rules, 'files');
   const totalOf = remembering(({ songs }: Album | Artist): Heard => {
     const total = { ...NEVER };
     for (const recording of new Set(Array.from(songs, ({ id }) => recordings.idOf(id)))) {
@@ -57,6 +59,7 @@ export function factsFor(library: Library, listening: Listening, rules: Rules): 
       id,
       sharedRecording: !isAlone && recordings.tracksOf(id).length > 1 ? recording : undefined,
       file: song,
+      files: withFiles ? mostFilesOnOneComputer(library, song) : 0,
       addedAt: 1_000 * song.firstAddedSeconds,
       plays: times?.length ?? 0,
       heardAt: times?.at(-1) ?? 0,

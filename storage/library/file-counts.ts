@@ -1,0 +1,19 @@
+// Counts the files that take up space for a song on each computer.
+import type { PeerId } from '../../lib/ids.ts';
+import { type LibrarySong, withVersions } from './album-artist-genre.ts';
+import type { OriginalFile } from './table/holder-table.ts';
+
+export function fileCountsOf(files: readonly OriginalFile[]): ReadonlyMap<PeerId, number> {
+  const counts = new Map<PeerId, number>();
+  for (const { computer, timesStored } of files) counts.set(computer, (counts.get(computer) ?? 0) + timesStored);
+  return counts;
+}
+
+/** The largest number of files that one computer has of a track, in all encodings. A cue track has none of its own. */
+export function mostFilesOnOneComputer(
+  library: { originalFilesOf(entry: LibrarySong): readonly OriginalFile[] },
+  track: LibrarySong,
+): number {
+  const files = withVersions(track).flatMap((entry) => (entry.is('cueTrack') ? [] : library.originalFilesOf(entry)));
+  return Math.max(0, ...fileCountsOf(files).values());
+}

@@ -1,5 +1,6 @@
 // Lists the files of songs in the computers' music folders, with as much of their paths as the caller may see.
 import type { SongFileJson } from '../../lib/api/songs.ts';
+import { groupBy } from '../../lib/collections/group-by.ts';
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
@@ -7,9 +8,11 @@ import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OriginalFile } from '../../storage/library/table/holder-table.ts';
 import type { Members } from '../members/members.ts';
+import type { FolderTree, ShownPath } from './folders/folder-tree.ts';
 
 interface SongFilesSession {
   readonly catalog: Pick<Catalog, 'library'>;
+  readonly folderTree: Pick<FolderTree, 'pathsOf'>;
   readonly members: Pick<Members, 'isOnline'>;
   readonly replica: { readonly self: PeerId };
 }
@@ -20,15 +23,21 @@ interface SongFilesOptions {
   readonly files: Pick<FileStore, 'copiesOf'>;
 }
 
-export interface PathAccess {
+interface PathAccess {
   /** Only for a caller with this computer's login. */
   readonly withFullPaths: boolean;
 }
 
 type Place = Pick<SongFileJson, 'path' | 'location'>;
 
-const byComputerAndFile = (a: OriginalFile, b: OriginalFile): number =>
-  a.computer + a.file < b.computer + b.file ? -1 : 1;
+const keyOf = ({ computer, file }: OriginalFile | ShownPath): string => computer + file;
+
+/** The paths of a file in shown folders, and a place without a name for each further time that it is stored. */
+function publicPlacesOf({ timesStored }: OriginalFile, shown: readonly ShownPath[] = []): Place[] {
+  const locations = shown.map(({ path }) => path.join('/')).sort();
+  const hidden = Array.from({ length: Math.max(0, timesStored - locations.length) }, () => ({}));
+  return [...locations.map((location) => ({ location })), ...hidden];
+}
 
 export class SongFiles {
   readonly #options: SongFilesOptions;
@@ -39,7 +48,7 @@ export class SongFiles {
 
   /** One item for each path, in the order of the songs. The same recording on another album is not included. */
   async of(songs: readonly SongId[], access: PathAccess): Promise<SongFileJson[]> {
-    const { catalog, members, replica } = await this.#options.session();
+    const { catalog, folderTree, members, replica } = await this.#options.session();
     const library = await catalog.library();
 
     // The library is read without a pause, because it may change while paths are looked up.
@@ -48,19 +57,30 @@ export class SongFiles {
       return encodings.flatMap((entry) => {
         const { codec, suffix } = entry.format;
         const isCueImage = entry.is('cueTrack') || entry.is('image');
-        const files = library.originalFilesOf(entry).sort(byComputerAndFile);
-        return files.map((original) => ({ original, song, encoding: entry.id, codec, suffix, isCueImage }));
+        const files = library.originalFilesOf(entry).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+        return files.map((original) => ({
+          original,
+          audio: entry.audio,
+          song,
+          encoding: entry.id,
+          codec,
+          suffix,
+          isCueImage,
+        }));
       });
     });
 
+    const shownPaths = await folderTree.pathsOf(originals.map(({ audio }) => audio));
+    const shownByFile = groupBy(shownPaths, keyOf);
+
     const listed: SongFileJson[] = [];
-    for (const { original, ...ofSong } of originals) {
-      const { computer, file, timesStored } = original;
+    for (const { original, audio: _, ...ofSong } of originals) {
+      const { computer, file } = original;
       const ofComputer = { computer, computerName: this.#options.nameOf(computer), online: members.isOnline(computer) };
       const places =
         computer === replica.self && access.withFullPaths
           ? await this.#fullPathsOf(file)
-          : Array.from({ length: timesStored }, (): Place => ({}));
+          : publicPlacesOf(original, shownByFile.get(keyOf(original)));
       for (const place of places)
         listed.push({ ...ofSong, ...ofComputer, file, sizeBytes: sizeOf(original), ...place });
     }

@@ -63,6 +63,15 @@ t.test('a song’s files on two computers', async (t) => {
     t.notMatch(text, /Secret|Gust|Updraft/);
   });
 
+  await t.test('paths below a shown folder are for everyone, until it is hidden', async (t) => {
+    const inAttic = async (): Promise<string[]> => placesOf(await filesOf(there, 'String')).slice(0, 2);
+    await here.post('folders/show', { path: attic.music, isShown: true });
+    const shown = ['attic flac Updraft (flac)/String.flac', 'attic mp3 Updraft (mp3)/String.mp3'];
+    t.same(...(await eventually(inAttic, shown)));
+    await here.post('folders/show', { path: attic.music, isShown: false });
+    t.same(...(await eventually(inAttic, ['attic flac -', 'attic mp3 -'])));
+  });
+
   await t.test('search --files prints them', async (t) => {
     const search = async (...args: string[]): Promise<string> =>
       (await quickly('search', 'gust', '--files', '--data', attic.data, ...args)).stdout;
@@ -86,17 +95,19 @@ t.test('a song’s files on two computers', async (t) => {
   });
 
   await t.test(`${NINTH} lists a duplicated song, and keeps the rule`, { skip: releasedMissing() }, async () => {
+    await Promise.all([second.stop(), peer.stop()]);
     await copyFile(at('Tail'), at('Tail again'));
-    await second.stop();
+    // A start also compares all registers with the disk.
+    const restarted = new Listener((await settledPeer(t, attic)).httpUrl, attic);
     const old = await releasedComputer(t, NINTH, {});
-    await old.api.album(STANDARD.album, 4);
+    t.equal((await old.api.album(STANDARD.album, 4)).length, 4);
     const namesOn = async (api: Listener): Promise<string[]> =>
       (await api.get('playlists')).map(({ name }: any) => name);
     await eventually(() => namesOn(old.api), ['Twice']);
 
-    await old.api.act(`playlists/${playlist}/rename`, { name: 'Doubles' });
-    await eventually(() => namesOn(here), ['Doubles']);
-    t.same(...(await eventually(() => duplicatesOn(here), ['Tail'])));
-    t.match((await here.get(`playlists/${playlist}`)).rules, rules);
+    await old.api.post(`playlists/${playlist}/rename`, { name: 'Doubles' });
+    await eventually(() => namesOn(restarted), ['Doubles']);
+    t.same(...(await eventually(() => duplicatesOn(restarted), ['Tail'])));
+    t.match((await restarted.get(`playlists/${playlist}`)).rules, rules);
   });
 });

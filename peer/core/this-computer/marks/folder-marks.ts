@@ -46,7 +46,12 @@ export class FolderMarks {
   }
 
   subscribeTo(session: Session): void {
-    const marks = (): Promise<Marks> => this.#queue.run(() => this.#settle(session));
+    const marks = async (): Promise<Marks> => {
+      const settled = await this.#queue.run(() => this.#settle(session));
+      // Hiding names must not wait for the user data to load.
+      this.#recordLibraryNames(session).catch(session.trouble("cannot record the libraries' names"));
+      return settled;
+    };
     const announcer = new FolderAnnouncer({ ...this.#options, session, marks });
     this.#announcer = announcer;
     // The registers of a forgotten computer count again once it has answered, so its names have to be gone by then.
@@ -112,7 +117,13 @@ export class FolderMarks {
     });
 
     await this.#announcer?.update();
+    await this.#recordLibraryNames(session);
     onChange();
+  }
+
+  /** The names are user data, so that backups have them. */
+  #recordLibraryNames({ people }: Session): Promise<void> {
+    return people.libraryNames.setOwn((this.#options.settings.marks.libraries ?? []).map(({ name }) => name));
   }
 
   /** Drops the marks that no longer count, and returns the others. */

@@ -130,5 +130,15 @@ export const folders = {
   inBackup: 'Inside a backup, which isn’t updated while you share this folder',
   removeInBackup: (folder: string): string =>
     `Songs that are only in ${folder} will leave the library for everyone. They stay in the backup, from which you can restore them.`,
+  show: 'Show folder and file names',
+  showMore: 'Everyone in your house can then browse it by folder.',
+  libraries: 'Libraries',
+  librariesMore: 'Keep a folder such as Kids or Christmas apart from your other music.',
+  makeLibrary: 'Make a library',
+  chooseFolder: 'Choose this folder',
+  libraryName: 'Library name',
+  libraryNameMore: 'Everyone in your house sees this name. Folders with the same name form one library.',
+  saveLibrary: 'Save',
+  undoLibrary: 'Undo library',
   forUploads: 'Music folder for uploads',
 };

@@ -137,5 +137,15 @@ export const folders: Texts['folders'] = {
   inBackup: 'Está dentro de un respaldo, que no se actualiza mientras compartas esta carpeta',
   removeInBackup: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,
+  show: 'Mostrar nombres de carpetas y archivos',
+  showMore: 'Todos en tu casa podrán explorarla por carpetas.',
+  libraries: 'Bibliotecas',
+  librariesMore: 'Separa una carpeta, como Niños o Navidad, del resto de tu música.',
+  makeLibrary: 'Crear una biblioteca',
+  chooseFolder: 'Elegir esta carpeta',
+  libraryName: 'Nombre de la biblioteca',
+  libraryNameMore: 'Todos en tu casa verán este nombre. Las carpetas con el mismo nombre forman una sola biblioteca.',
+  saveLibrary: 'Guardar',
+  undoLibrary: 'Deshacer biblioteca',
   forUploads: 'Carpeta de música para subidas',
 };

@@ -102,9 +102,9 @@ export class FolderMarks {
     if (this.#options.settings.marks.shown?.length) await this.#change(() => ({ shown: [] }));
   }
 
-  /** Call this when a music folder has been added or removed. */
+  /** Call this when a music folder has been added or removed. The announcer logs a failure, and tries again. */
   async musicFoldersChanged(): Promise<void> {
-    if (Object.keys(this.#options.settings.marks).length > 0) await this.#change(() => ({}));
+    if (Object.keys(this.#options.settings.marks).length > 0) await this.#announcer?.update().catch(() => undefined);
   }
 
   async #change(edit: (marks: MarkSettings, session: Session) => MarkSettings | Promise<MarkSettings>): Promise<void> {

@@ -1,0 +1,119 @@
+// The registers for shown folders and libraries follow the file store, on a real database.
+import { join, resolve } from 'node:path';
+import t, { type Test } from 'tap';
+import { Shutdown } from '../../../lib/async/shutdown.ts';
+import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { pathFromBytes } from '../../../lib/system/path-bytes.ts';
+import { systemClock } from '../../../lib/time.ts';
+import { FolderAnnouncer } from '../../../peer/core/this-computer/marks/announcer.ts';
+import { isSameAudience } from '../../../peer/core/this-computer/marks/audience.ts';
+import type { Marks } from '../../../peer/core/this-computer/marks/directory-registers.ts';
+import { FileStore } from '../../../storage/file-store.ts';
+import { OperationStore } from '../../../storage/operation-store.ts';
+import type { KnownFile } from '../../../storage/scanner/known-file.ts';
+import { describeFile } from '../../fixtures/description.ts';
+import { librarySizesIn, shownPathsIn, valuesIn } from '../../fixtures/folder-registers.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
+import { openReplica } from '../../fixtures/replica.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
+
+const ROOT = resolve('/home/anna/Music');
+const at = (path: string): string => join(ROOT, path);
+const FILE = { sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, inode: 1, readAs: '', problem: null, disk: '' };
+
+async function announcing(t: Test, chosen: Partial<Marks>) {
+  const { database, store, replica } = await openReplica(t, OperationStore);
+  const shutdown = new Shutdown();
+  const tasks = testTasks({ shutdown });
+  const files = new FileStore(database);
+  t.teardown(() => shutdown.run());
+
+  let marks: Marks = { musicFolders: [ROOT], shown: [], libraries: [], secret: 'secret', ...chosen };
+  const session = { store, replica, tasks, trouble: () => (error: unknown) => void t.error(error) };
+  const announcer = new FolderAnnouncer({ session, files, clock: systemClock, marks: async () => marks });
+  files.onChange((_, paths) => announcer.filesChanged(paths));
+  await announcer.update();
+  let writes = 0;
+  replica.listen({ changed: (changes) => (writes += changes.length) });
+
+  /** @returns the number of registers that the action caused to be written */
+  const counting = async (act: () => Promise<unknown>): Promise<number> => {
+    writes = 0;
+    await act();
+    const busy = async (): Promise<number> => (tasks.skipDelays(Infinity), tasks.busy.length);
+    await until('the announcer rests', SOON_MS, busy, (count) => count === 0);
+    return writes;
+  };
+  const put = (paths: readonly string[], more: Partial<KnownFile> = {}) =>
+    counting(() =>
+      files.write(
+        paths.map(at).map((path) => ({ path, file: { ...FILE, path, description: describeFile(), ...more } })),
+      ),
+    );
+  const remove = (path: string) => counting(() => files.write([{ path: at(path) }]));
+  const mark = (changed: Partial<Marks>) => counting(() => ((marks = { ...marks, ...changed }), announcer.update()));
+  return { store, put, remove, mark };
+}
+
+t.test('only songs below a shown music folder are announced, by their displayed names', async (t) => {
+  const { store, put, mark } = await announcing(t, { musicFolders: [ROOT, at('Private')] });
+  const latin1 = pathFromBytes(Buffer.from('Caf\xe9', 'latin1'));
+  t.equal(await put(['a.mp3', 'Live/a.mp3', 'Live/m/b.mp3', 'Live/z.mp3', 'Live 2/c.mp3']), 0, 'no marks, no writes');
+  await put([`${latin1}/${latin1}.mp3`, 'Private/d.mp3', '../Music 2/e.mp3']);
+  await put(['Away/lost.mp3'], { lostFrom: ROOT });
+  await put(['Broken/empty.mp3'], { description: null, problem: 'is empty' });
+
+  await mark({ shown: [ROOT] });
+  const live = ['Live 2/c.mp3', 'Live/a.mp3', 'Live/m/b.mp3', 'Live/z.mp3'];
+  t.strictSame(await shownPathsIn(store), ['Away/lost.mp3', 'Café/Café.mp3', ...live, 'a.mp3']);
+  t.equal(await mark({}), 0, 'comparing again writes nothing');
+
+  await mark({ shown: [at('Private')] });
+  t.strictSame(await shownPathsIn(store), ['d.mp3'], 'a music folder inside another has its own mark');
+});
+
+t.test('a change rewrites only its own piece, also in and beside a large directory', async (t) => {
+  const { store, put, remove, mark } = await announcing(t, { shown: [ROOT] });
+  const many = Array.from({ length: 1_100 }, (_, i) => `Large/A rather long name for the song number ${i}.mp3`);
+  await put(['A.mp3', ...many, 'Z.mp3']);
+  const values = await valuesIn(store, 'holding/');
+  t.ok(values.length > 8 && values.every(({ byteLength }) => byteLength <= VALUE_BYTES_MAX));
+
+  t.equal(await remove(many[0]!), 1);
+  t.equal(await put([many[1]!]), 1, 'a retagged file has another id');
+  t.equal(await put(['M.mp3']), 1);
+  t.strictSame(await shownPathsIn(store), ['A.mp3', ...many.slice(1), 'M.mp3', 'Z.mp3'].sort());
+  t.equal(await mark({}), 0, 'a full comparison agrees');
+
+  await mark({ shown: [] });
+  t.strictSame(await valuesIn(store, 'holding/'), []);
+});
+
+t.test('the nearest library wins, and announces no names', async (t) => {
+  const libraries = [
+    { path: at('Small/Snow'), name: 'Christmas' },
+    { path: at('Small'), name: 'Kids' },
+  ];
+  const { store, put, remove } = await announcing(t, { libraries });
+  await put(['Small/a.mp3', 'Small/Bears/b.mp3', 'Small/Snow/Bells/c.mp3', 'Smaller/d.mp3']);
+  t.strictSame(await librarySizesIn(store), { Kids: 2, Christmas: 1 });
+  t.notMatch(String(Buffer.concat(await valuesIn(store, 'holding/'))), /Small|Bears|mp3/);
+
+  await remove('Small/Snow/Bells/c.mp3');
+  t.strictSame(await librarySizesIn(store), { Kids: 2 });
+});
+
+t.test('folders stay shown only in the house that they were shown to', async (t) => {
+  const before = { key: 'one', ids: 'a', forgottenAt: 5 };
+  const settings = { areOneHouse: (_: string, other: string) => other === 'own' };
+  const stays = (change: object, isOpen = false) =>
+    isSameAudience(before, { ...before, ...change }, { isOpen, settings });
+
+  t.ok(stays({}, true));
+  t.ok(stays({ key: 'own' }), 'it went private, or got a new key');
+  t.notOk(stays({ key: 'own' }, true), 'it was opened');
+  t.notOk(stays({ key: 'foreign' }), 'the computer joined another');
+  t.notOk(stays({ ids: 'a,b' }), 'it was merged with another');
+  t.notOk(stays({ ids: '' }), 'the database is new');
+  t.notOk(stays({ forgottenAt: 6 }), 'the computer was forgotten');
+});

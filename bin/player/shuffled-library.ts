@@ -10,14 +10,14 @@ import { onlineMachineCounts } from '../output/availability.ts';
 async function allSongIds(client: Client, profile: string): Promise<readonly string[]> {
   const ids = new Set<string>();
   for (let offset = 0; ;) {
-    const { songs, total } = await client.api('GET /api/songs/ids', { query: { profile, offset } });
+    const { songs, total } = await client.api('GET /api/songs/ids', { query: { profile, forShuffle: true, offset } });
     for (const id of songs) ids.add(id);
     offset += songs.length;
     if (songs.length === 0 || offset >= total) return [...ids];
   }
 }
 
-/** Leaves out books, unavailable songs, and whatever the person has hidden or keeps out of shuffle.
+/** Leaves out books, other libraries, unavailable songs, and whatever the person hides or keeps out of shuffle.
  *  @throws PeerError NOT_FOUND if that leaves nothing */
 export async function* shuffledLibrary(client: Client, profile: string): AsyncGenerator<SongJson> {
   const { songs: hidden, notShuffled = [], explicitOff } = await client.api('GET /api/hidden', { query: { profile } });

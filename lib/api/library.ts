@@ -159,7 +159,10 @@ const page = {
 const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the name' });
 const withLetters = { ...flag, description: 'Whether to add `letters`. Only a list in alphabetical order has them.' };
 
-const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
+const TracksQuerySchema = input(
+  {},
+  { library: libraryId, ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } },
+);
 
 export const ArtistParamsSchema = input({ id: artistId });
 
@@ -225,6 +228,7 @@ export const libraryRoutes = {
         q,
         respell,
         computer: originalsOn,
+        library: libraryId,
         books: { ...choice(['without']), description: 'Leaves out the artists who have nothing but books' },
         albumArtists: { ...flag, description: "Whether to leave out the artists who only appear on others' music" },
         letters: withLetters,
@@ -237,6 +241,7 @@ export const libraryRoutes = {
     summary: 'Get an artist, with their albums and the albums they appear on',
     audience: 'listener',
     params: ArtistParamsSchema,
+    query: input({}, { library: libraryId }),
     response: ArtistPageSchema,
   },
   'GET /api/artists/:id/songs': {
@@ -249,14 +254,14 @@ export const libraryRoutes = {
   'GET /api/genres': {
     summary: 'List genres by name (paginated)',
     audience: 'listener',
-    query: input({}, { q, ...page }),
+    query: input({}, { q, library: libraryId, ...page }),
     response: GenresSchema,
   },
   'GET /api/genres/:id': {
     summary: 'Get a genre with its albums (paginated)',
     audience: 'listener',
     params: GenreParamsSchema,
-    query: input({}, page),
+    query: input({}, { library: libraryId, ...page }),
     response: GenrePageSchema,
   },
   'GET /api/genres/:id/songs': {

@@ -11,7 +11,18 @@ import {
 } from '../limits.ts';
 import { ENTRY_ID_MAX, INSERT_PLACES } from '../music/queue-edits.ts';
 import { SPEED_MAX, SPEED_MIN } from '../playback/speed.ts';
-import { count, deviceId, id, OkSchema, personName, profile, songId, text, WrittenSchema } from './fields.ts';
+import {
+  count,
+  deviceId,
+  id,
+  libraryId,
+  OkSchema,
+  personName,
+  profile,
+  songId,
+  text,
+  WrittenSchema,
+} from './fields.ts';
 import { radioSeed, ReasonSchema } from './recommendations.ts';
 import type { Routes } from './route.ts';
 import {
@@ -209,6 +220,10 @@ const QueueUpdateSchema = input(
             description: 'Seeds as in /api/radio',
           }),
           isLibrary: { ...flag, description: 'True to shuffle the whole library' },
+          library: {
+            ...libraryId,
+            description: "The library to shuffle. Default: Music, or a limited person's libraries.",
+          },
         },
       ),
       description: 'What the queue is playing from. A radio or library shuffle keeps adding songs by itself.',

@@ -1,6 +1,6 @@
 // Similar songs, radio, mixes and charts. Each song comes with the reason why it was chosen.
 import { HTTP_BODY_BYTES_MAX, HTTP_SONGS_MAX, SUGGESTIONS_MAX } from '../limits.ts';
-import { count, id, originalsOn, profile, songId, songIds, text } from './fields.ts';
+import { count, id, libraryId, originalsOn, profile, songId, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, extensible, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
 import { SongParamsSchema, SongSchema } from './songs.ts';
@@ -104,6 +104,11 @@ const ChartsSchema = object({
 });
 export type ChartsJson = Infer<typeof ChartsSchema>;
 
+const mixLibrary = {
+  ...libraryId,
+  description: 'Keeps only the songs of this library. Mixes are made from Music, or the libraries of a limited person.',
+};
+
 export const recommendationRoutes = {
   'GET /api/songs/:id/similar': {
     summary: 'List similar songs, each with a reason',
@@ -159,14 +164,14 @@ export const recommendationRoutes = {
   'GET /api/mixes': {
     summary: "List today's mixes for a profile",
     audience: 'listener',
-    query: input({ profile }),
+    query: input({ profile }, { library: mixLibrary }),
     response: MixesSchema,
   },
   'GET /api/mixes/:id': {
     summary: 'Get a mix with its songs',
     audience: 'listener',
     params: input({ id: string({ pattern: '^[a-z0-9-]{1,64}$' }) }),
-    query: input({ profile }),
+    query: input({ profile }, { library: mixLibrary }),
     response: MixSchema,
   },
   'GET /api/charts': {
@@ -181,6 +186,7 @@ export const recommendationRoutes = {
         },
         to: { ...time, description: 'End of the period. Default: now.' },
         computer: originalsOn,
+        library: libraryId,
         limit,
       },
     ),

@@ -1,6 +1,6 @@
 // The sorted list of all songs.
 import { HTTP_PAGE_SONGS_MAX, PLAYLIST_ITEMS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, originalsOn, songId, text } from './fields.ts';
+import { count, libraryId, originalsOn, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -53,6 +53,7 @@ const list = {
       "loved: the profile's liked songs. unplayed: songs the profile has never played, or that nobody has played if no profile is given. alone: songs that only one online computer has. Default: all songs.",
   },
   computer: originalsOn,
+  library: libraryId,
   profile: string({
     minLength: 1,
     maxLength: 4 * PROFILE_CHARACTERS_MAX,
@@ -66,6 +67,12 @@ const list = {
 };
 
 const order = { ...choice(['title', 'artist', 'album', 'added', 'plays', 'length']), description: 'Default: title' };
+
+const forShuffle = {
+  ...flag,
+  description:
+    "Whether to list only the libraries that the profile's shuffle plays. Named ones usually stay out of it.",
+};
 
 export const songListRoutes = {
   'GET /api/songs': {
@@ -85,7 +92,7 @@ export const songListRoutes = {
   'GET /api/songs/ids': {
     summary: 'List the IDs of up to 10,000 songs of a song list, for example to queue them',
     audience: 'listener',
-    query: input({}, { ...list, order, offset: { ...count, description: 'Default: 0' } }),
+    query: input({}, { ...list, order, forShuffle, offset: { ...count, description: 'Default: 0' } }),
     response: object({ total: count, songs: array(songId, { maxItems: PLAYLIST_ITEMS_MAX }) }),
   },
   'GET /api/songs/letters': {

@@ -1,29 +1,65 @@
-// Tells album artists from guests, and finds a cover for an artist who has none.
+// Selects the artists of some libraries, tells album artists from guests, and finds a cover for an artist who has none.
 import type { ArtistJson } from '../../lib/api/library.ts';
-import type { Artist } from '../../storage/library/album-artist-genre.ts';
+import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { otherSongsIdOf } from '../../storage/library/names.ts';
 import { toArtistJson } from './album-json.ts';
-import { artistsWithMusic } from './books.ts';
 import { followingByKey } from './following.ts';
+import {
+  coversMusic,
+  type LibraryScope,
+  scopeKey,
+  SCOPES_MAX,
+  type ScopeTests,
+  tracksApart,
+  within,
+} from './libraries.ts';
 
 export interface ArtistFilter {
-  readonly books?: 'without' | undefined;
+  readonly libraries?: LibraryScope | undefined;
   readonly albumArtists?: boolean | undefined;
 }
 
-/** The cached lists of album artists, with and without authors. */
-const albumArtistLists = followingByKey<readonly Artist[]>(2);
+/** Each scope has a list of all its artists, and one of its album artists. */
+const artistLists = followingByKey<readonly Artist[]>(2 * SCOPES_MAX);
 
-export function selectArtists(library: Library, { books, albumArtists }: ArtistFilter): readonly Artist[] {
-  const all = books === 'without' ? artistsWithMusic(library) : library.artists;
-  if (!albumArtists) return all;
+/** The artists who are named on a track that isn't in Music. All others are in Music alone, and need no test. */
+function artistsApart(library: Library): ReadonlySet<Artist> {
+  const credited = new Set<Artist>();
+  for (const row of tracksApart(library).keys()) {
+    const { artists, albumArtists } = library.glanceAtRow(row);
+    for (const { of } of [...artists, ...albumArtists]) credited.add(of);
+  }
+  return credited;
+}
+
+function filterArtists(library: Library, { libraries, albumArtists }: ArtistFilter): readonly Artist[] {
+  const apart = libraries ? artistsApart(library) : new Set<Artist>();
+  const hasMusic = !libraries || coversMusic(libraries);
+  const covers = within(library, libraries);
+  if (!albumArtists) return library.artists.filter((artist) => (apart.has(artist) ? covers.artist(artist) : hasMusic));
 
   // Songs on no album count as their first artist's own, because no album's page leads to them.
-  const hasOwnMusic = (artist: Artist): boolean =>
-    artist.albumCount > 0 || library.otherSongs(otherSongsIdOf(artist.id)) !== undefined;
-  const build = (): readonly Artist[] => all.filter(hasOwnMusic);
-  return albumArtistLists(library, books ?? '', { build, update: build });
+  return library.artists.filter((artist) => {
+    const others = (): Album | undefined => library.otherSongs(otherSongsIdOf(artist.id));
+    if (!apart.has(artist)) return hasMusic && (artist.albumCount > 0 || others() !== undefined);
+    return [...artist.albums.keys()].some(covers.album) || [...(others()?.songs ?? [])].some(covers.leadsToArtist);
+  });
+}
+
+export function selectArtists(library: Library, filter: ArtistFilter): readonly Artist[] {
+  const { libraries, albumArtists = false } = filter;
+  const isNarrowed = libraries && !(coversMusic(libraries) && tracksApart(library).size === 0);
+  if (!isNarrowed && !albumArtists) return library.artists;
+
+  const build = (): readonly Artist[] => filterArtists(library, filter);
+  return artistLists(library, `${scopeKey(libraries)} ${albumArtists}`, { build, update: build });
+}
+
+/** The tests for an artist's own page. A direct link isn't filtered, so an artist outside the scope is shown whole. */
+export function withinForArtist(artist: Artist, library: Library, libraries: LibraryScope | undefined): ScopeTests {
+  const covers = within(library, libraries);
+  return covers.artist(artist) ? covers : within(library, undefined);
 }
 
 /** Gives an artist without a cover a `songCover` from one of their songs. The lowest cover id wins, so that all

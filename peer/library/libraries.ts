@@ -5,9 +5,10 @@ import { BOOKS, MUSIC } from '../../lib/music/libraries.ts';
 import { type Album, type Artist, type LibrarySong, withVersions } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook, isAudiobookAlbum, isAudiobookGenre } from '../../storage/library/audiobooks.ts';
 import type { Library, LibraryChanges } from '../../storage/library/library.ts';
+import { SongSet } from '../../storage/library/search/song-set.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import { following } from './following.ts';
+import { following, followingByKey } from './following.ts';
 
 /** Some of the house's libraries. An undefined scope covers everything. */
 export interface LibraryScope {
@@ -21,17 +22,26 @@ export interface LibraryRequest {
   /** The library that the request names. Default: all that the person may use. */
   readonly library?: number | undefined;
   readonly books?: LibraryScope['books'];
+  /** Whether the program picks the music. Named libraries then have to be asked for, unless the person has a limit. */
+  readonly isPick?: boolean | undefined;
 }
+
+/** The libraries that need no setup. Picks have their own rules for when a book is welcome. */
+export const BUILT_IN = [MUSIC, BOOKS] as const;
+
+/** The scopes for which a cache keeps a value: enough for a household's libraries and limits. */
+export const SCOPES_MAX = 8;
 
 /** The libraries that a request covers. Naming one that doesn't exist, or is beyond the person's limit, covers none.
  *  @param profile undefined if nobody in particular is asking */
 export function librariesCovered(
   { privacy }: Pick<People, 'privacy'>,
   profile: Profile | undefined,
-  { library, books }: LibraryRequest = {},
+  { library, books, isPick }: LibraryRequest = {},
 ): LibraryScope | undefined {
   const limit = profile && privacy.librariesOf(profile);
-  const ids = library === undefined ? limit : [library].filter((id) => limit?.includes(id) ?? true);
+  const usual = limit ?? (isPick ? BUILT_IN : undefined);
+  const ids = library === undefined ? usual : [library].filter((id) => limit?.includes(id) ?? true);
   return ids || books ? { ids, books } : undefined;
 }
 
@@ -94,9 +104,11 @@ export interface ScopeTests {
   readonly track: (track: LibrarySong) => boolean;
   readonly album: (album: Album) => boolean;
   readonly artist: (artist: Artist) => boolean;
+  /** Like `track`, but no book's page leads to a recording on no album, so that one keeps its author listed. */
+  readonly leadsToArtist: (track: LibrarySong) => boolean;
 }
 
-const EVERYTHING: ScopeTests = { track: () => true, album: () => true, artist: () => true };
+const EVERYTHING: ScopeTests = { track: () => true, album: () => true, artist: () => true, leadsToArtist: () => true };
 
 function some<T>(items: Iterable<T>, isWanted: (item: T) => boolean): boolean {
   for (const item of items) if (isWanted(item)) return true;
@@ -113,7 +125,34 @@ export function within(library: Library, scope: LibraryScope | undefined): Scope
   const track = (one: LibrarySong): boolean => isCovered(one) && (!books || isBook(one) === (books === 'only'));
   const album = (one: Album): boolean =>
     (!books || isAudiobookAlbum(one) === (books === 'only')) && (ids === undefined || some(one.songs, isCovered));
-  return { track, album, artist: (one) => some(one.songs, track) || some(one.albums.keys(), album) };
+  const leadsToArtist = (one: LibrarySong): boolean => track(one) || (one.album === undefined && isCovered(one));
+  const artist = (one: Artist): boolean => some(one.songs, leadsToArtist) || some(one.albums.keys(), album);
+  return { track, album, artist, leadsToArtist };
+}
+
+/** Whether a scope has all of Music, so that only `tracksApart` can be outside it. */
+export const coversMusic = ({ ids, books }: LibraryScope): boolean =>
+  books !== 'only' && (ids?.includes(MUSIC) ?? true);
+
+const songSets = followingByKey<SongSet>(SCOPES_MAX);
+
+/** The songs of a scope, by their numbers in the search index. */
+export function songsWithin(library: Library, scope: LibraryScope): SongSet {
+  const build = (): SongSet => {
+    const { songs } = library.index.parts;
+    const isCovered = within(library, scope).track;
+    const hasMusic = coversMusic(scope);
+    const exceptions = new SongSet(songs.end);
+    for (const row of tracksApart(library).keys())
+      if (isCovered(library.glanceAtRow(row)) !== hasMusic) exceptions.add(songs.find(library.idAt(row)));
+    if (!hasMusic) return exceptions;
+
+    const all = new SongSet(songs.end);
+    all.addUntil(songs.end);
+    all.removeAll(exceptions);
+    return all;
+  };
+  return songSets(library, scopeKey(scope), { build, update: build });
 }
 
 /** Music, then Books if there are any, then the named libraries by name. */

@@ -22,6 +22,7 @@ import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
+import { type LibraryScope, scopeKey, songsWithin } from './libraries.ts';
 import { toSongsJson } from './song-json.ts';
 
 export interface SongListQuery {
@@ -32,6 +33,7 @@ export interface SongListQuery {
   /** Liked songs, songs that were never played, or those that only one online computer has. */
   readonly only?: 'loved' | 'unplayed' | 'alone' | undefined;
   readonly computer?: PeerId | undefined;
+  readonly libraries?: LibraryScope | undefined;
   /** The person whose plays, likes and hidden songs apply. Default: everyone's plays, and no hidden songs. */
   readonly profile?: Profile | undefined;
   /** The version of an earlier response, to continue paging through the same list. */
@@ -135,7 +137,7 @@ export class SongList {
     await people.settled();
 
     const computer = query.computer && catalog.currentComputer(query.computer);
-    const asked = JSON.stringify([words, order, descending, only, profile, computer]);
+    const asked = JSON.stringify([words, order, descending, only, profile, computer, scopeKey(query.libraries)]);
     const earlier = version === undefined ? undefined : this.#lists.get(version);
     const canKeepPaging =
       earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment);
@@ -164,13 +166,13 @@ export class SongList {
 
   /** A text that changes whenever anything changes that the list for a query depends on. */
   #stateOf(query: SongListQuery, library: Library, orders: SongOrders, loneState: string | undefined): string {
-    const { order, only, profile, computer } = query;
+    const { order, only, profile, computer, libraries } = query;
     const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
     const hiddenThings = profile === undefined ? [] : this.#options.people.hidden.songsAndArtistsOf(profile);
     const hidden = hiddenThings.map(({ id }) => id).join();
 
-    // Another encoding can bring a like or a play to a song without changing the orders.
-    const links = usesListening || hidden !== '' ? library.version : '';
+    // Another encoding can bring a like, a play or a library to a song without changing the orders.
+    const links = usesListening || hidden !== '' || libraries ? library.version : '';
     const files = computer && library.filesVersion;
     return [orders.version, links, usesListening && this.#userData, hidden, loneState, files].join(' ');
   }
@@ -207,7 +209,7 @@ export class SongList {
 
   /** All songs in the order of a list. Alphabetical orders are always ascending here, and `#build` reverses them. */
   async #ordered(query: SongListQuery, orders: SongOrders): Promise<SongOrder> {
-    const { words, order, descending, only, profile, computer } = query;
+    const { words, order, descending, only, profile, computer, libraries } = query;
     if (order === 'plays') {
       const { recordings } = await this.#options.catalog.soFar();
       const times = new Uint32Array(orders.end);
@@ -218,7 +220,7 @@ export class SongList {
     }
 
     // For orders other than 'plays', only the unfiltered list is sorted. Filtered lists start from its cached order.
-    const isWhole = words === '' && only === undefined && profile === undefined && computer === undefined;
+    const isWhole = words === '' && (only ?? profile ?? computer ?? libraries) === undefined;
     if (isByText(order)) {
       if (isWhole && !descending) return orders.byText(order);
       return this.#list({ words: '', order, descending: false });
@@ -230,18 +232,19 @@ export class SongList {
 
   /** Songs that a list may show. Undefined for all. */
   async #select(
-    { words, only, profile, computer }: SongListQuery,
+    { words, only, profile, computer, libraries }: SongListQuery,
     { orders, isLone }: Sources,
   ): Promise<SongSelection | undefined> {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.songsAndArtistsOf(profile);
-    if (words === '' && only === undefined && computer === undefined && hidden.length === 0) return undefined;
+    if (words === '' && (only ?? computer ?? libraries) === undefined && hidden.length === 0) return undefined;
 
     const library = await catalog.soFar();
     const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));
 
     const selection = new SongSelection(orders, words);
     if (computer) selection.only(musicOn(library, computer).songIds());
+    if (libraries) selection.onlyAmong(songsWithin(library, libraries));
     if (isLone !== undefined) selection.onlyIf(isLone);
     if (only === 'loved') selection.only(starredBy(people, profile).map((id) => library.recordings.trackOf(id)));
     if (only === 'unplayed') selection.without(onAllAlbums(people.plays.times(profile).keys()));

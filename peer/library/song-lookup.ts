@@ -6,6 +6,7 @@ import { stationAsSong } from '../../lib/playback/station-id.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { Station } from '../user-data/stations/station.ts';
+import { type LibraryScope, songsWithin } from './libraries.ts';
 import { type SongDetail, type SongJsonOptions, toSongJson, toSongsJson } from './song-json.ts';
 
 export interface LookupSession {
@@ -24,11 +25,12 @@ export class SongLookup {
   /** @param words an empty string finds everything, ordered by artist and album */
   async search(
     words: string,
-    page: { readonly limit: number; readonly offset: number },
+    page: { readonly limit: number; readonly offset: number; readonly libraries?: LibraryScope | undefined },
     detail?: SongDetail,
   ): Promise<SearchJson> {
     const view = await this.#view([], detail);
-    const { total, ids } = view.library.index.find(words, page);
+    const only = page.libraries && songsWithin(view.library, page.libraries);
+    const { total, ids } = view.library.index.find(words, page, only);
     return { total, songs: toSongsJson(ids, view) };
   }
 

@@ -19,13 +19,17 @@ const SKIPS_MAX = 50;
 
 export const isEndless = ({ radio, library }: Source): boolean => radio !== undefined || library !== undefined;
 
-export function sourceOf({ name, href, radio, isLibrary }: NonNullable<QueueUpdate['source']>, now: WallClock): Source {
+export function sourceOf(source: NonNullable<QueueUpdate['source']>, now: WallClock): Source {
+  const { name, href, radio, isLibrary, library } = source;
   return {
     name: name.slice(0, QUEUE_SOURCE_NAME_CHARACTERS_MAX).toWellFormed(),
     href,
     isShuffled: false,
     radio: radio && { from: radio, far: RADIO_FAR, skipped: [], since: now, isStale: false },
-    library: isLibrary && !radio ? { seed: Math.floor(Math.random() * 2 ** 32), last: undefined } : undefined,
+    library:
+      isLibrary && !radio
+        ? { seed: Math.floor(Math.random() * 2 ** 32), last: undefined, ...(library && { library }) }
+        : undefined,
   };
 }
 

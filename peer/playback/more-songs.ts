@@ -6,8 +6,10 @@ import { inserted, newEntryId, removed } from '../../lib/music/queue-edits.ts';
 import type { EntryTest } from '../../lib/playback/next.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { librariesCovered } from '../library/libraries.ts';
+import { hasOnlyBooks } from '../library/selections.ts';
 import type { RadioQuery, Suggestions } from '../recommendations/suggestions.ts';
-import { Unwanted } from '../user-data/unwanted.ts';
+import { Unwanted } from '../library/unwanted.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { LibraryShuffle, QueueEntry, Radio } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -131,14 +133,18 @@ export class MoreSongs {
   /** Every song plays once before any plays again. Then the shuffle starts over in a new order. */
   async #library(profile: Profile, shuffle: LibraryShuffle): Promise<Extension> {
     const [library, isAvailable] = await Promise.all([this.#options.library(), this.#options.availability()]);
-    const unwanted = await this.#options.people((people) => Unwanted.of(people, profile, library));
+    const request = { library: shuffle.library, isPick: true };
+    const libraries = await this.#options.people((people) => librariesCovered(people, profile, request));
+    const unwanted = await this.#options.people((people) => Unwanted.of(people, profile, library, { libraries }));
+    const withBooks = hasOnlyBooks(library, libraries);
+
     const nextOf = ({ seed, last }: LibraryShuffle): SongId[] => {
       const after = last === undefined ? -1 : rankOf(last, seed);
       const next: { readonly song: SongId; readonly rank: number }[] = [];
       for (const { id } of library.songs) {
         const rank = rankOf(id, seed);
         if (rank <= after || rank > (next[LIBRARY_AHEAD - 1]?.rank ?? Infinity)) continue;
-        if (unwanted.has(id) || !isAvailable(id) || isAudiobook(library.song(id))) continue;
+        if (unwanted.has(id) || !isAvailable(id) || (!withBooks && isAudiobook(library.song(id)))) continue;
         next.splice(next.findLastIndex((one) => one.rank < rank) + 1, 0, { song: id, rank });
         next.length = Math.min(next.length, LIBRARY_AHEAD);
       }
@@ -150,7 +156,7 @@ export class MoreSongs {
     return (now) => {
       const present = now.source.library;
       if (songs.length === 0 || present?.seed !== shuffle.seed || present.last !== shuffle.last) return now;
-      const source = { ...now.source, library: { seed, last: songs.at(-1) } };
+      const source = { ...now.source, library: { ...shuffle, seed, last: songs.at(-1) } };
       return appended(
         { ...now, source },
         songs.map((song) => ({ song })),

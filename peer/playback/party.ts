@@ -11,7 +11,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { allowedVersionsOf } from '../user-data/queues/explicit.ts';
-import { refusedRecordings, Unwanted } from '../user-data/unwanted.ts';
+import { refusedRecordings, Unwanted } from '../library/unwanted.ts';
 import type { PartyGuest, PartyLink } from '../user-data/party-records.ts';
 import { isParty, PARTY_QUEUE, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
@@ -277,7 +277,9 @@ export class Party {
 
     const library = await this.#options.library();
     await this.#options.people(async (people) => {
-      const unwanted = await Promise.all(there.map((profile) => Unwanted.of(people, profile, library)));
+      // The radio stays in the libraries of the party's songs. One guest's limit would leave everyone without music.
+      const request = { libraries: {} };
+      const unwanted = await Promise.all(there.map((profile) => Unwanted.of(people, profile, library, request)));
       const songs = ids.filter((song) => !unwanted.some((one) => one.has(song)));
       return people.party.fill('', songs.slice(0, ADDED_AT_ONCE));
     });

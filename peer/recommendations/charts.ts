@@ -3,6 +3,7 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { type LibraryScope, within } from '../library/libraries.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { originalsOf } from '../../storage/library/originals.ts';
@@ -27,15 +28,17 @@ export interface ChartsQuery {
   readonly to: WallClock;
   readonly limit: number;
   readonly computer?: PeerId | undefined;
+  readonly libraries?: LibraryScope | undefined;
 }
 
 export function chartsOf(
   histories: ReadonlyMap<Profile, TimesOfSongs>,
-  { from, to, limit, computer, library }: ChartsQuery & { readonly library: Library },
+  { from, to, limit, computer, libraries, library }: ChartsQuery & { readonly library: Library },
 ): Charts {
   const songs = new Tally<SongId>();
   const artists = new Tally<Artist>();
   const tracksOf = (id: SongId) => library.recordings.tracksOf(id).flatMap((track) => library.song(track) ?? []);
+  const isCovered = within(library, libraries).track;
   let plays = 0;
   let durationMs = 0;
 
@@ -48,6 +51,7 @@ export function chartsOf(
       const song = times === 0 ? undefined : library.song(id);
       if (song === undefined) return;
       if (computer && !tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) return;
+      if (libraries && !tracksOf(id).some(isCovered)) return;
 
       plays += times;
       durationMs += times * song.durationMs;

@@ -1,4 +1,4 @@
-// Hidden songs and artists never play for a person. Other hidden music plays only when chosen (see unwanted.ts).
+// Hidden songs and artists never play for a person. Other hidden music plays only when chosen (library/unwanted.ts).
 //
 // Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 hidden computers and playlists. All share one
 // register, so these releases still guard them, and move them to another network, as they do hidden songs.

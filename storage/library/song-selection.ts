@@ -20,6 +20,10 @@ export class SongSelection {
     this.#songs.intersect(this.#setOf(ids));
   }
 
+  onlyAmong(songs: SongSet): void {
+    this.#songs.intersect(songs);
+  }
+
   without(ids: Iterable<SongId>): void {
     this.#songs.removeAll(this.#setOf(ids));
   }

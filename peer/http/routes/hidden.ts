@@ -7,7 +7,7 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { Thing } from '../../user-data/mark-records.ts';
 import { allowedVersionOf } from '../../user-data/queues/explicit.ts';
-import { albumsWithOnly, hiddenTracks } from '../../user-data/unwanted.ts';
+import { albumsWithOnly, hiddenTracks } from '../../library/unwanted.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';

@@ -1,6 +1,6 @@
 // Routes for albums, artists and genres.
 import type { libraryRoutes } from '../../../lib/api/library.ts';
-import type { Page } from '../../library/browse.ts';
+import type { Page, ScopedPage } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -12,7 +12,7 @@ import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import { chaptersJsonOf } from '../../library/chapters.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
-import { listLibraries } from '../../library/libraries.ts';
+import { librariesCovered, type LibraryRequest, listLibraries } from '../../library/libraries.ts';
 import { type Caller, librariesFor, readableProfile } from '../auth/viewers.ts';
 
 const LIMIT_DEFAULT = 50;
@@ -20,6 +20,10 @@ const SEEDS = 2 ** 31;
 
 export const pageOf = ({ limit = LIMIT_DEFAULT, offset = 0 }: Partial<Page>): Page => ({ limit, offset });
 const wordsOf = ({ q = '' }: { readonly q?: string }): string => q.trim();
+
+async function scopedPageOf(call: Caller & { readonly query: Partial<Page> & LibraryRequest }): Promise<ScopedPage> {
+  return { ...pageOf(call.query), libraries: await librariesFor(call, call.query) };
+}
 
 interface Ranked {
   readonly song: SongJson;
@@ -29,7 +33,8 @@ interface Ranked {
 /** An artist's songs, most played first. Lists each recording once, without the listener's hidden songs. */
 export async function rankedSongs(core: Core, artist: string, listener: Profile | undefined): Promise<Ranked[]> {
   const { library, catalog } = await core.session();
-  const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity })) ?? {};
+  const libraries = await core.people((people) => librariesCovered(people, listener));
+  const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity, libraries })) ?? {};
   const histories = await core.people(({ plays }) => {
     const own = listener ? [[listener, plays.musicByRecording(listener)] as const] : [];
     return [...new Map([...plays.shared(), ...own]).values()];
@@ -107,35 +112,36 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     return { files: files.filter(({ chapters }) => chapters.length > 0) };
   },
 
-  'GET /api/artists': async ({ query, core }) => {
+  'GET /api/artists': async (call) => {
+    const { query, core } = call;
     core.scans.request(wordsOf(query));
     const { library } = await core.session();
-    const { respell, computer, books, albumArtists, letters } = query;
-    const filter = { computer, books, albumArtists };
+    const { respell, computer, albumArtists, letters } = query;
+    const filter = { computer, albumArtists, libraries: await librariesFor(call, query) };
     return library.artists(wordsOf(query), { ...pageOf(query), ...filter, respell, letters, songCovers: true });
   },
 
-  'GET /api/artists/:id': async ({ params, core }) => {
-    const { library } = await core.session();
-    return found(await library.artist(params.id), 'artist');
+  'GET /api/artists/:id': async (call) => {
+    const { library } = await call.core.session();
+    return found(await library.artist(call.params.id, await librariesFor(call, call.query)), 'artist');
   },
 
-  'GET /api/artists/:id/songs': async ({ params, query, core }) => {
-    const { library } = await core.session();
-    return found(await library.songsOfArtist(params.id, pageOf(query)), 'artist');
+  'GET /api/artists/:id/songs': async (call) => {
+    const { library } = await call.core.session();
+    return found(await library.songsOfArtist(call.params.id, await scopedPageOf(call)), 'artist');
   },
 
-  'GET /api/genres': async ({ query, core }) =>
-    (await core.session()).library.genresWithCovers(wordsOf(query), pageOf(query)),
+  'GET /api/genres': async (call) =>
+    (await call.core.session()).library.genresWithCovers(wordsOf(call.query), await scopedPageOf(call)),
 
-  'GET /api/genres/:id': async ({ params, query, core }) => {
-    const { library } = await core.session();
-    return found(await library.genre(params.id, pageOf(query)), 'genre');
+  'GET /api/genres/:id': async (call) => {
+    const { library } = await call.core.session();
+    return found(await library.genre(call.params.id, await scopedPageOf(call)), 'genre');
   },
 
-  'GET /api/genres/:id/songs': async ({ params, query, core }) => {
-    const { library } = await core.session();
-    return found(await library.tracksOfGenre(params.id, pageOf(query)), 'genre');
+  'GET /api/genres/:id/songs': async (call) => {
+    const { library } = await call.core.session();
+    return found(await library.tracksOfGenre(call.params.id, await scopedPageOf(call)), 'genre');
   },
 
   'GET /api/decades': async (call) => {

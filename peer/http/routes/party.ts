@@ -2,6 +2,7 @@
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type Millis, within } from '../../../lib/time.ts';
+import { librariesFor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -50,14 +51,15 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
 
   'POST /api/party/votes': ({ body, who, core }) => written(core.party.vote(who, body.song, body.isFor !== false)),
 
-  'GET /api/party/search': async ({ query, core }) => {
+  'GET /api/party/search': async (call) => {
+    const { query, core } = call;
     const words = query.q.trim();
     core.scans.request(words);
 
     // Party guests can't call the usual route for scans, so they get the running scans here. The scans are left out if
     // a computer is slow to answer.
     const scans = (await within(core.clock, SCANS_MS, core.scans.list()))?.filter(({ online }) => online) ?? [];
-    const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0 });
+    const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0, libraries: await librariesFor(call) });
     return { songs, ...(scans.length > 0 && { scans }) };
   },
 

@@ -2,10 +2,10 @@
 import type { MixesJson, MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
-import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
+import type { MixesQuery, SuggestionQuery } from '../../recommendations/suggestions.ts';
 import { visibleReason, reasonText } from '../../recommendations/words.ts';
 import { mixKey, seesMix } from '../../recommendations/mix-access.ts';
-import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
+import { type Caller, librariesFor, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { rankedSongs } from './library.ts';
@@ -22,6 +22,8 @@ const queryOf = async (
   limit,
   profile: profile === undefined ? undefined : await readableProfile(caller, profile),
   viewer: await viewerOf(caller),
+  // Without a profile, the limit of the person who has logged in still applies.
+  libraries: profile === undefined ? await librariesFor(caller) : undefined,
 });
 
 /** First moment of the present month, by the clock of this machine. */
@@ -40,11 +42,7 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
 
 const withKey = (mix: MixJson['mix']): MixJson['mix'] => ({ ...mix, key: mixKey(mix) });
 
-export async function visibleMixes(
-  caller: Caller,
-  profile: Profile,
-  options?: { readonly onlyExisting: boolean },
-): Promise<MixesJson> {
+export async function visibleMixes(caller: Caller, profile: Profile, options?: MixesQuery): Promise<MixesJson> {
   const viewer = await viewerOf(caller);
   const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile, viewer, options);
   return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)).map(withKey) };
@@ -86,14 +84,17 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     return ranked.flatMap(({ song, times }) => (times > 0 ? song : [])).slice(0, limit);
   },
 
-  'GET /api/mixes': async (call) => visibleMixes(call, await readableProfile(call, call.query.profile)),
+  'GET /api/mixes': async (call) =>
+    visibleMixes(call, await readableProfile(call, call.query.profile), { library: call.query.library }),
 
   'GET /api/mixes/:id': async (call) => {
     const { params, query, core } = call;
     const { suggestions } = await core.session();
     const profile = await readableProfile(call, query.profile);
-    const mix = (await visibleMixes(call, profile)).mixes.find(({ id, key }) => [id, key].includes(params.id));
-    const found = mix && (await suggestions.mix(profile, mix.id, await viewerOf(call)));
+    const mix = (await visibleMixes(call, profile, { library: query.library })).mixes.find(({ id, key }) =>
+      [id, key].includes(params.id),
+    );
+    const found = mix && (await suggestions.mix(profile, mix.id, await viewerOf(call), query.library));
     if (found === undefined || !seesMix(await viewerOf(call), found.mix))
       throw new PeerError('NOT_FOUND', 'there is no such mix today');
     return { ...found, mix: withKey(found.mix), suggestions: await screened(call, found.suggestions) };
@@ -104,6 +105,7 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     const { isGuest, profile } = await viewerOf(call);
     const { catalog, suggestions } = await call.core.session();
     const computer = call.query.computer && catalog.currentComputer(call.query.computer);
-    return suggestions.charts({ from, to, limit, computer, only: isGuest ? profile : undefined });
+    const libraries = await librariesFor(call, call.query);
+    return suggestions.charts({ from, to, limit, computer, libraries, only: isGuest ? profile : undefined });
   },
 };

@@ -3,8 +3,9 @@ import { setImmediate } from 'node:timers/promises';
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import type { Core } from '../../core/core.ts';
+import type { LibraryScope } from '../../library/libraries.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
-import { viewerOf } from '../auth/viewers.ts';
+import { librariesFor, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { playlistsNamed } from './playlists.ts';
 
@@ -17,16 +18,18 @@ async function groupsOf(
   core: Core,
   viewer: Viewer,
   words: string,
+  libraries: LibraryScope | undefined,
 ): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
   // Other requests get a turn first, because the search for songs has just run, and takes long for a single letter.
   await setImmediate();
   const { library } = await core.session();
+  const group = { ...GROUP, libraries };
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
   const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
-    library.albums({ words, respell: true, order: 'name', seed: 0, ...GROUP }),
-    years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
-    library.artists(words, { respell: true, songCovers: true, ...GROUP }),
-    library.genres(words, GROUP),
+    library.albums({ words, respell: true, order: 'name', seed: 0, ...group }),
+    years && library.albums({ words: '', years, order: 'newest', seed: 0, ...group }),
+    library.artists(words, { respell: true, songCovers: true, ...group }),
+    library.genres(words, group),
     playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);
   // An album called "1989" comes before the albums released in 1989.
@@ -41,7 +44,8 @@ export const searchHandlers: Handlers<typeof searchRoutes> = {
     const words = q.trim();
     core.scans.request(words);
 
-    const songs = await core.songs.search(words, { limit, offset });
-    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words)) } : songs;
+    const libraries = await librariesFor(call);
+    const songs = await core.songs.search(words, { limit, offset, libraries });
+    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words, libraries)) } : songs;
   },
 };

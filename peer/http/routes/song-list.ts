@@ -1,8 +1,9 @@
 // Routes for the list of all songs.
 import type { songListRoutes } from '../../../lib/api/song-list.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
+import { librariesCovered } from '../../library/libraries.ts';
 import type { SongListQuery } from '../../library/song-list.ts';
-import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
+import { type Caller, librariesFor, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 
 const LIMIT_DEFAULT = 50;
@@ -18,6 +19,7 @@ async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>
     descending,
     only,
     computer: query.computer,
+    libraries: await librariesFor(caller, query),
     profile: profile === undefined ? fallback : await readableProfile(caller, profile),
     version,
   };
@@ -33,8 +35,13 @@ export const songListHandlers: Handlers<typeof songListRoutes> = {
   },
 
   'GET /api/songs/ids': async (call) => {
+    const { library, forShuffle, offset = 0 } = call.query;
     const { songList } = await call.core.session();
-    return songList.ids(await queryOf(call, call.query), { limit: PLAYLIST_ITEMS_MAX, offset: call.query.offset ?? 0 });
+    const query = await queryOf(call, call.query);
+    const libraries = forShuffle
+      ? await call.core.people((people) => librariesCovered(people, query.profile, { library, isPick: true }))
+      : query.libraries;
+    return songList.ids({ ...query, libraries }, { limit: PLAYLIST_ITEMS_MAX, offset });
   },
 
   'GET /api/songs/letters': async (call) =>

@@ -8,9 +8,12 @@ import type { Library } from '../../../storage/library/library.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { grown } from '../../../storage/library/search/arena.ts';
 import { toArtistJson } from '../../library/album-json.ts';
+import { selectArtists } from '../../library/artists.ts';
 import { changedArtists, following } from '../../library/following.ts';
+import type { LibraryScope } from '../../library/libraries.ts';
 import { selectAlbums } from '../../library/selections.ts';
 import type { Call } from './endpoint.ts';
+import { librariesIn } from './music-folders.ts';
 import { artistShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
@@ -25,8 +28,8 @@ const PAGE_BYTES = 64 * 1024;
 export const hasAlbums = ({ albums, otherSongs }: ArtistJson): boolean => albums > 0 || Boolean(otherSongs);
 
 /** Stands for the albums and songs that name no artist. */
-export function unknownArtistIn(library: Library): ArtistJson {
-  const albums = selectAlbums(library, 'name', { otherSongs: true, artist: NO_ARTIST }).length;
+export function unknownArtistIn(library: Library, libraries: LibraryScope | undefined): ArtistJson {
+  const albums = selectAlbums(library, 'name', { otherSongs: true, artist: NO_ARTIST, libraries }).length;
   return { id: NO_ARTIST, name: '', albums, songs: 0, cover: null };
 }
 
@@ -146,18 +149,15 @@ const SYNTAXES = {
 } as const;
 
 /** The bytes of the field `index`: artists under their first letters. @param imageBase see `artistImageBase` */
-export async function artistIndex(
-  { peer, who }: Call,
-  kind: keyof typeof SYNTAXES,
-  imageBase: string,
-): Promise<Buffer[]> {
+export async function artistIndex(call: Call, kind: keyof typeof SYNTAXES, imageBase: string): Promise<Buffer[]> {
   const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
 
-  const { catalog, people } = await peer.session();
+  const libraries = await librariesIn(call);
+  const { catalog, people } = await call.peer.session();
   await people.settled();
   const library = await catalog.library();
-  const { profile } = who;
+  const { profile } = call.who;
 
   const letters = new Map<string, Run[]>();
   const runsOf = (letter: string): Run[] => letters.get(letter) ?? (letters.set(letter, []).get(letter) as Run[]);
@@ -196,8 +196,8 @@ export async function artistIndex(
     for (let at = addSome(0); at < artists.length; at = addSome(at)) yield;
   }
 
-  await inTurns(addAll(library.artists));
-  addPersonal(unknownArtistIn(library));
+  await inTurns(addAll(selectArtists(library, { libraries, albumArtists: libraries !== undefined })));
+  addPersonal(unknownArtistIn(library, libraries));
 
   const parts = [...letters].flatMap(([letter, runs], i) => {
     const [open, close] = aroundLetter(letter);

@@ -6,6 +6,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
+import { toAlbumJson } from '../../library/album-json.ts';
 import { artistImageBase } from './artist-images.ts';
 import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
@@ -13,7 +14,7 @@ import type { Call, Endpoints } from './endpoint.ts';
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
-import { FOLDER } from './system.ts';
+import { allowedLibraries, FOLDER } from './music-folders.ts';
 import { Written } from './format/written.ts';
 import { rankedSongs } from '../routes/library.ts';
 
@@ -29,8 +30,9 @@ export const found = <T>(value: T | null | undefined, what: string): T => {
 
 async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
   const { library, catalog } = await call.peer.session();
-  const { artists } = await library.artists('', ALL);
-  return [...artists, unknownArtistIn(await catalog.library())].filter(hasAlbums);
+  const libraries = await allowedLibraries(call);
+  const { artists } = await library.artists('', { ...ALL, libraries });
+  return [...artists, unknownArtistIn(await catalog.library(), libraries)].filter(hasAlbums);
 }
 
 const indexFor = async (call: Call): Promise<Written> =>
@@ -57,11 +59,12 @@ async function albumWithSongs(call: Call, id: string): Promise<{ album: Content;
 
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
 
-async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
+async function unknownArtist(call: Call): Promise<ArtistWithAlbums> {
+  const libraries = await allowedLibraries(call);
   const query = { words: '', order: 'name', seed: 0, otherSongs: true, artist: NO_ARTIST, ...ALL } as const;
-  const { library, catalog } = await peer.session();
-  const { albums } = await library.albums(query);
-  return { artist: unknownArtistIn(await catalog.library()), albums };
+  const { library, catalog } = await call.peer.session();
+  const { albums } = await library.albums({ ...query, libraries });
+  return { artist: unknownArtistIn(await catalog.library(), libraries), albums };
 }
 
 /** An artist's own albums. A guest artist has none, and gets the albums that they appear on, so that their page is not
@@ -69,9 +72,10 @@ async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
 async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbums> {
   if (id === NO_ARTIST) return unknownArtist(call);
   const { library } = await call.peer.session();
-  const { artist, albums, appearsOn } = found(await library.artist(id), 'artist');
-  const others = artist.otherSongs ? await library.album(otherSongsIdOf(id), { withHolders: false }) : null;
-  const own = others === null ? albums : [...albums, others.album];
+  const libraries = await allowedLibraries(call);
+  const { artist, albums, appearsOn } = found(await library.artist(id, libraries), 'artist');
+  const others = await library.albumsByIds(artist.otherSongs ? [otherSongsIdOf(id)] : [], { ...ALL, libraries });
+  const own = [...albums, ...others.albums.map(toAlbumJson)];
   return { artist, albums: own.length > 0 ? own : appearsOn };
 }
 
@@ -127,9 +131,9 @@ export const browsing: Endpoints = {
     return { song: (await toSubsonicSongs(call, [song]))[0] };
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),
-  getGenres: async ({ peer }) => {
-    const { library } = await peer.session();
-    const { genres } = await library.genres('', ALL);
+  getGenres: async (call) => {
+    const { library } = await call.peer.session();
+    const { genres } = await library.genres('', { ...ALL, libraries: await allowedLibraries(call) });
     return {
       genres: {
         genre: genres.map(({ name, songs, albums }) => ({ value: name, songCount: songs, albumCount: albums })),

@@ -9,6 +9,7 @@ import { artistImageBase, artistImageUrl } from './artist-images.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
+import { suggestedTo } from './music-folders.ts';
 import { toSubsonicArtists } from './to-subsonic.ts';
 
 /** The specification's default for `count`. */
@@ -28,12 +29,12 @@ async function artistIdIn({ peer, parameters }: Call): Promise<string | undefine
 }
 
 /** As in the web app, these are the artists of the songs that are most like one of this artist's songs. */
-async function similarArtists({ peer, who }: Call, id: string, count: number): Promise<ArtistJson[]> {
-  const { catalog, library, suggestions } = await peer.session();
+async function similarArtists(call: Call, id: string, count: number): Promise<ArtistJson[]> {
+  const { catalog, library, suggestions } = await call.peer.session();
   const [seed] = (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs ?? [];
   if (seed === undefined || count === 0) return [];
 
-  const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), profile: who.profile };
+  const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), ...(await suggestedTo(call)) };
   // A suggestion has the reason `rest` if nothing in particular links it to the seed, and it has no genre.
   const close = (await suggestions.similar(seed.id as SongId, query)).filter(({ reason }) => reason.kind !== 'rest');
   const ids = new Set(close.flatMap(({ song }) => song.artists?.[0]?.id ?? []));

@@ -3,11 +3,13 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
-import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
+import type { AlbumQuery, FoundAlbums, Page, ScopedPage } from '../../library/browse.ts';
+import { type LibraryScope, within } from '../../library/libraries.ts';
 import { songsOfGenre } from '../../library/selections.ts';
-import { albumsWithOnly, hiddenTracks, Unwanted } from '../../user-data/unwanted.ts';
+import { albumsWithOnly, hiddenTracks, Unwanted } from '../../library/unwanted.ts';
 import { songData } from '../shared.ts';
 import { albumEntries, type AlbumForm } from './album-entries.ts';
+import { librariesIn } from './music-folders.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { toSubsonicArtists, toSubsonicSongs } from './to-subsonic.ts';
@@ -54,7 +56,7 @@ async function highestRated({ peer, who }: Call): Promise<string[]> {
 async function albumsIn(call: Call): Promise<FoundAlbums> {
   const { peer, parameters, who } = call;
   const type = parameters.text('type');
-  const page = pageIn(call);
+  const page = { ...pageIn(call), libraries: await librariesIn(call) };
 
   if (type === 'starred') {
     const starred = await peer.people(({ stars }) => stars.albumsOf(who.profile).map(({ id }) => id));
@@ -93,18 +95,37 @@ const listOf =
     return { [name]: { album: await albumEntries(call, albums, form) } };
   };
 
+interface Starred {
+  readonly songs: readonly SongId[];
+  readonly artists: readonly string[];
+}
+
+async function starredWithin(call: Call, starred: Starred, libraries: LibraryScope | undefined): Promise<Starred> {
+  if (libraries === undefined) return starred;
+  const library = await (await call.peer.session()).catalog.library();
+  const covers = within(library, libraries);
+  const tracksOf = (song: SongId) => library.recordings.tracksOf(song).flatMap((id) => library.song(id) ?? []);
+  return {
+    songs: starred.songs.filter((song) => tracksOf(song).some(covers.track)),
+    artists: starred.artists.filter((id) => [library.artist(id) ?? []].flat().some(covers.artist)),
+  };
+}
+
 const starredAs =
   (name: string, form: AlbumForm): Endpoint =>
   async (call) => {
     const { peer, who } = call;
-    const { songs, albums, artists } = await songData(peer, ({ stars }) => ({
+    const libraries = await librariesIn(call);
+    const { albums, ...starred } = await songData(peer, ({ stars }) => ({
       songs: stars.of(who.profile).map(({ song }) => song),
       albums: stars.albumsOf(who.profile).map(({ id }) => id),
       artists: stars.artistsOf(who.profile).map(({ id }) => id),
     }));
+    const { songs, artists } = await starredWithin(call, starred, libraries);
+
     const { library } = await peer.session();
     const [foundAlbums, foundArtists] = await Promise.all([
-      library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
+      library.albumsByIds(albums, { limit: albums.length, offset: 0, libraries }),
       Promise.all(artists.map((id) => library.artist(id))),
     ]);
 
@@ -132,7 +153,11 @@ const wordsIn = (call: Call, name: string): string =>
 async function search(call: Call, form: AlbumForm): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
-  const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
+  const libraries = await librariesIn(call);
+  const pageOf = (what: string): ScopedPage => ({
+    ...pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND }),
+    libraries,
+  });
   const artistPage = { ...pageOf('artist'), respell: true };
   const albumPage = pageOf('album');
   const page = pageOf('song');
@@ -164,6 +189,7 @@ export const lists: Endpoints = {
     const to = parameters.maybeWhole('toYear', YEARS);
     const genreName = parameters.maybeText('genre');
     const genre = genreName ? genreIdOf(genreName) : undefined;
+    const libraries = await librariesIn(call);
 
     const { library, catalog } = await peer.session();
     const all = await catalog.library();
@@ -172,15 +198,18 @@ export const lists: Endpoints = {
     const ids = await library.randomSongs({
       count: pageIn(call).limit,
       genre,
+      libraries,
       years: { from, to },
-      without: await peer.people((people) => Unwanted.of(people, who.profile, all, { chosen })),
+      // The songs are drawn from the right libraries already.
+      without: await peer.people((people) => Unwanted.of(people, who.profile, all, { chosen, libraries: {} })),
     });
     return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },
   getSongsByGenre: async (call) => {
     const { parameters, peer } = call;
     const { library } = await peer.session();
-    const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
+    const page = { ...pageIn(call, { size: 'count' }), libraries: await librariesIn(call) };
+    const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), page);
     return { songsByGenre: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },
   search: async (call) => {
@@ -188,7 +217,7 @@ export const lists: Endpoints = {
       .map((name) => wordsIn(call, name))
       .filter(Boolean)
       .join(' ');
-    const page = pageIn(call, { size: 'count', usual: FOUND });
+    const page = { ...pageIn(call, { size: 'count', usual: FOUND }), libraries: await librariesIn(call) };
 
     await call.peer.scans.requestAndWait(words);
     const { total, songs } = await call.peer.songs.search(words, page, { withHolders: false });

@@ -7,6 +7,7 @@ import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, parseSubsonicId } from './ids.ts';
+import { suggestedTo } from './music-folders.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
@@ -23,7 +24,7 @@ const countIn = ({ parameters }: Call, usual: number): number =>
 /** Songs that resemble a song, album, artist or playlist. A seed song is left out, because apps play it first. An
  *  unknown id gives an empty list, because some apps ask about everything that they list, and stop at an error. */
 async function similarSongs(call: Call): Promise<readonly SongJson[]> {
-  const { peer, parameters, who } = call;
+  const { peer, parameters } = call;
   const thing = parseSubsonicId(parameters.text('id'));
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
@@ -34,7 +35,15 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
 
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   // The limit is raised by one, in case the seed is among the results.
-  const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
+  const query = {
+    from: [begin],
+    heard: [],
+    liked: [],
+    skipped: [],
+    far: FAR,
+    limit: limit + 1,
+    ...(await suggestedTo(call)),
+  };
   const { suggestions, catalog } = await peer.session();
   const found = await suggestions.radio(query).catch((error: unknown) => {
     if (codeOf(error) === 'NOT_FOUND') return [];
@@ -64,16 +73,19 @@ export const similar: Endpoints = {
     similarSongs2: { song: await toSubsonicSongs(call, await similarSongs(call)) },
   }),
   getSonicSimilarTracks: async (call) => {
-    const { peer, parameters, who } = call;
-    const query = { limit: countIn(call, ALIKE), profile: who.profile, bySound: true };
+    const { peer, parameters } = call;
+    const query = { limit: countIn(call, ALIKE), ...(await suggestedTo(call)), bySound: true };
     const { suggestions } = await peer.session();
     return matches(call, await suggestions.similar(songIdOf(parameters.text('id')), query));
   },
   findSonicPath: async (call) => {
-    const { peer, parameters, who } = call;
+    const { peer, parameters } = call;
     const from = songIdOf(parameters.text('startSongId'));
     const to = songIdOf(parameters.text('endSongId'));
     const { suggestions } = await peer.session();
-    return matches(call, await suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
+    return matches(
+      call,
+      await suggestions.path(from, to, { limit: countIn(call, PATH), ...(await suggestedTo(call)) }),
+    );
   },
 };

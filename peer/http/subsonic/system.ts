@@ -1,5 +1,6 @@
 // Calls about the server and its users.
 import { comparable } from '../../../lib/typed-names.ts';
+import { musicFolders } from './music-folders.ts';
 import { Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 
@@ -17,9 +18,6 @@ const EXTENSIONS = {
 /** These extensions need ffmpeg. */
 const TRANSCODING = { transcodeOffset: [1], transcoding: [1] } as const;
 
-/** A single folder holds everything, because apps would offer a choice between several. */
-export const FOLDER = { id: 0, name: 'Music' } as const;
-
 const shown = (username: string, { isGuest }: { readonly isGuest: boolean }): object => ({
   username,
   scrobblingEnabled: true,
@@ -35,19 +33,20 @@ const shown = (username: string, { isGuest }: { readonly isGuest: boolean }): ob
   jukeboxRole: !isGuest,
   shareRole: false,
   videoConversionRole: false,
-  folder: [FOLDER.id],
 });
 
-const userNamed = (username: string, { who }: Call): object =>
-  shown(username, { isGuest: who.app?.account.rank === 'guest' });
+const userNamed = async (username: string, call: Call): Promise<object> => ({
+  ...shown(username, { isGuest: call.who.app?.account.rank === 'guest' }),
+  folder: (await musicFolders(call)).map(({ id }) => id),
+});
 
 /** Nobody is an administrator in a music app, so people can only look up themselves. */
-function getUser(call: Call): { readonly user: object } {
+async function getUser(call: Call): Promise<{ readonly user: object }> {
   const { parameters, who } = call;
   const username = parameters.maybeText('username') || who.name;
   const isOwn = username === parameters.maybeText('u') || comparable(username) === comparable(who.name);
   if (!isOwn) throw new Refusal('notAllowed', `you can only look up yourself, and you are ${who.name}`);
-  return { user: userNamed(username, call) };
+  return { user: await userNamed(username, call) };
 }
 
 const scanStatus: Endpoints[string] = async ({ peer }) => {
@@ -67,12 +66,12 @@ export const system: Endpoints = {
   },
   tokenInfo: ({ who }) => ({ tokenInfo: { username: who.name } }),
   getUser,
-  getUsers: (call) => ({ users: { user: [userNamed(call.who.name, call)] } }),
+  getUsers: async (call) => ({ users: { user: [await userNamed(call.who.name, call)] } }),
   getScanStatus: scanStatus,
   startScan: async (call) => {
     // Guests only get the status, because an error could end their app's sync.
     if (call.who.app?.account.rank !== 'guest') await call.peer.requestedScans.start();
     return scanStatus(call);
   },
-  getMusicFolders: () => ({ musicFolders: { musicFolder: [FOLDER] } }),
+  getMusicFolders: async (call) => ({ musicFolders: { musicFolder: await musicFolders(call) } }),
 };

@@ -118,7 +118,20 @@ const RADIO = codec.tuple<Radio>(
   { least: 5 },
 );
 
-const LIBRARY_SHUFFLE = codec.tuple<LibraryShuffle>({ seed: codec.count, last: codec.nullAsUndefined(songField) });
+const SHUFFLE_FIELDS = codec.tuple({
+  seed: codec.count,
+  last: codec.nullAsUndefined(songField),
+  /** Only written if a library was named. */
+  library: codec.lenient(codec.count),
+});
+
+const LIBRARY_SHUFFLE: codec.Codec<LibraryShuffle> = {
+  encode: ({ seed, last, library }) => SHUFFLE_FIELDS.encode({ seed, last, library }).slice(0, library ? 3 : 2),
+  decode(wire) {
+    const { library, ...shuffle } = SHUFFLE_FIELDS.decode(wire);
+    return library ? { ...shuffle, library } : shuffle;
+  },
+};
 
 /** A link to anything but a page of the web app is dropped. */
 const hrefField = codec.checked((wire) => {

@@ -62,6 +62,8 @@ export interface LibraryShuffle {
   readonly seed: number;
   /** The last song that was queued. */
   readonly last: SongId | undefined;
+  /** The id of the library to shuffle. Default: Music, or those that the person is limited to. */
+  readonly library?: number | undefined;
 }
 
 /** The source of a queue. A radio or a library shuffle keeps adding songs. */

@@ -163,16 +163,33 @@ export class SongIndex {
     return this.find(words, page).ids;
   }
 
-  /** The same, with how many songs match in all. */
-  find(words: string, { limit, offset = 0 }: { readonly limit: number; readonly offset?: number }): { readonly ids: SongId[]; readonly total: number } {
+  /** The same, with how many songs match in all. @param only the songs that may be found, by their numbers; default: all */
+  find(
+    words: string,
+    { limit, offset = 0 }: { readonly limit: number; readonly offset?: number },
+    only?: SongSet,
+  ): { readonly ids: SongId[]; readonly total: number } {
     const first = Math.max(0, Math.floor(offset) || 0);
     const count = Math.min(Math.max(0, Math.floor(limit) || 0), SEARCH_RESULTS_MAX);
     const terms = termsInOrder(words);
-    if (terms.length === 0) return { ids: this.#releases.page(first, count).map((song) => this.#songs.idOf(song)), total: this.songs };
+    if (terms.length === 0 && only) {
+      const all = this.#releases.all(this.songs).filter((song) => only.has(song));
+      return {
+        ids: Array.from(all.subarray(first, first + count), (song) => this.#songs.idOf(song)),
+        total: all.length,
+      };
+    }
+    if (terms.length === 0)
+      return { ids: this.#releases.page(first, count).map((song) => this.#songs.idOf(song)), total: this.songs };
 
-    const { kept, found, triedTypos } = this.#findBest(terms, () => new Best(Math.max(first + count, SPELLING_SONGS), this.#compareWithinRelease));
+    const { kept, found, triedTypos } = this.#findBest(
+      terms,
+      () => new Best(Math.max(first + count, SPELLING_SONGS), this.#compareWithinRelease),
+      only,
+    );
     const songs = kept.drain();
-    this.#latest = { words, version: this.#version, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
+    if (!only)
+      this.#latest = { words, version: this.#version, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
     return { ids: songs.slice(first, first + count).map((song) => this.#songs.idOf(song)), total: found };
   }
 
@@ -201,7 +218,8 @@ export class SongIndex {
   }
 
   persist(archive: Archive): void {
-    for (const part of [this.#vocabulary, this.#songs, this.#titles, this.#names, this.#releases, this.#guests]) part.persist(archive);
+    for (const part of [this.#vocabulary, this.#songs, this.#titles, this.#names, this.#releases, this.#guests])
+      part.persist(archive);
   }
 
   /** Compares songs in the catalog's order. */
@@ -234,49 +252,64 @@ export class SongIndex {
   }
 
   /** Offers the songs that match to what `empty` makes. Words with typing errors count if too few match without. */
-  #findBest<T extends Finds>(typed: readonly Term[], empty: () => T): Findings<T> {
+  #findBest<T extends Finds>(typed: readonly Term[], empty: () => T, only?: SongSet): Findings<T> {
     const terms = distinct(typed);
-    const respaced = this.#findRespaced(typed);
+    const respaced = this.#findRespaced(typed, only);
 
-    const strict = this.#rankWith(respaced, this.#match(terms, { typos: false }), empty());
-    if (strict.asTyped >= FEW || terms.every(([word]) => typosAllowed(word) === 0)) return { ...strict, triedTypos: false };
-    return { ...this.#rankWith(respaced, this.#match(terms, { typos: true }), empty()), triedTypos: true };
+    const strict = this.#rankWith(respaced, this.#match(terms, { typos: false }), empty(), only);
+    if (strict.asTyped >= FEW || terms.every(([word]) => typosAllowed(word) === 0))
+      return { ...strict, triedTypos: false };
+    return { ...this.#rankWith(respaced, this.#match(terms, { typos: true }), empty(), only), triedTypos: true };
   }
 
   /** Offers the songs that match and the respaced ones, each once and in the best of its places. */
-  #rankWith<T extends Finds>(respaced: ReadonlyMap<number, number>, matches: readonly Match[], kept: T): { readonly kept: T; readonly found: number; readonly asTyped: number } {
+  #rankWith<T extends Finds>(
+    respaced: ReadonlyMap<number, number>,
+    matches: readonly Match[],
+    kept: T,
+    only?: SongSet,
+  ): { readonly kept: T; readonly found: number; readonly asTyped: number } {
     if (respaced.size === 0) {
-      const found = this.#rank(matches, kept);
+      const found = this.#rank(matches, kept, only);
       return { kept, found, asTyped: found };
     }
 
     const onlyRespaced = new Map(respaced);
     let found = 0;
-    const asTyped = this.#rank(matches, {
-      offer: (key, song) => {
-        const hasTypos = key >= TIER;
-        if (hasTypos && respaced.has(song)) return;
-        onlyRespaced.delete(song);
-        kept.offer(hasTypos ? key + TIER : key, song);
-        found += 1;
+    const asTyped = this.#rank(
+      matches,
+      {
+        offer: (key, song) => {
+          const hasTypos = key >= TIER;
+          if (hasTypos && respaced.has(song)) return;
+          onlyRespaced.delete(song);
+          kept.offer(hasTypos ? key + TIER : key, song);
+          found += 1;
+        },
       },
-    });
+      only,
+    );
 
     for (const [song, key] of onlyRespaced) kept.offer(key + TIER, song);
     return { kept, found: found + onlyRespaced.size, asTyped };
   }
 
   /** The songs that have the words with a space more or less, each with its key. */
-  #findRespaced(typed: readonly Term[]): ReadonlyMap<number, number> {
+  #findRespaced(typed: readonly Term[], only?: SongSet): ReadonlyMap<number, number> {
     const keys = new Map<number, number>();
     for (const { terms, spacings } of respace(typed, this.#vocabulary, [this.#titles, this.#names.texts])) {
       const whole = spacings.flatMap(({ words, isUnfinished }) => (isUnfinished ? words.slice(0, -1) : words));
       const divided = spacings.flatMap(({ halves }) => halves ?? []);
-      this.#rank(this.#match(distinct(terms), { typos: false, whole }), {
-        offer: (key, song) => {
-          if (divided.every((halves) => this.#hasHalves(song, halves))) keys.set(song, Math.min(key, keys.get(song) ?? key));
+      this.#rank(
+        this.#match(distinct(terms), { typos: false, whole }),
+        {
+          offer: (key, song) => {
+            if (divided.every((halves) => this.#hasHalves(song, halves)))
+              keys.set(song, Math.min(key, keys.get(song) ?? key));
+          },
         },
-      });
+        only,
+      );
     }
     return keys;
   }
@@ -288,14 +321,23 @@ export class SongIndex {
   }
 
   /** @param options.whole words that don't match the beginning of a longer one */
-  #match(terms: readonly Term[], { typos, whole = [] }: { readonly typos: boolean; readonly whole?: readonly string[] }): Match[] {
+  #match(
+    terms: readonly Term[],
+    { typos, whole = [] }: { readonly typos: boolean; readonly whole?: readonly string[] },
+  ): Match[] {
     this.#scratch.begin({ songs: this.#songs.end, words: this.#vocabulary.end });
-    return terms.map((term) => matchTerm(term, this.#vocabulary, { typos, isWhole: whole.includes(term[0]), qualities: this.#scratch.wordColumn() }));
+    return terms.map((term) =>
+      matchTerm(term, this.#vocabulary, {
+        typos,
+        isWhole: whole.includes(term[0]),
+        qualities: this.#scratch.wordColumn(),
+      }),
+    );
   }
 
   /** Offers all songs that match all of `matches`.
    *  @returns how many there are */
-  #rank(matches: readonly Match[], kept: Finds): number {
+  #rank(matches: readonly Match[], kept: Finds, only?: SongSet): number {
     const works = matches.map((match) => this.#estimate(match));
     if (works.includes(0)) return 0;
     const total = this.#songs.size + this.#names.size;
@@ -311,6 +353,7 @@ export class SongIndex {
     });
     const { ranks } = this.#releases;
     const candidates = this.#candidates(matches, works, inTitle);
+    if (only) candidates.intersect(only);
     let found = 0;
     candidates.forEach((song) => {
       const release = this.#songs.releaseOf(song);
@@ -324,7 +367,9 @@ export class SongIndex {
 
   /** Songs among which all that match are: those of the rarest term, less what other terms exclude at little cost. */
   #candidates(matches: readonly Match[], works: readonly number[], inTitle: readonly SongSet[]): SongSet {
-    const [rarest, ...others] = matches.map((_, t) => t).sort((a, b) => (works[a] as number) - (works[b] as number)) as [number, ...number[]];
+    const [rarest, ...others] = matches
+      .map((_, t) => t)
+      .sort((a, b) => (works[a] as number) - (works[b] as number)) as [number, ...number[]];
     const candidates = this.#songsWith(matches[rarest] as Match, inTitle[rarest] as SongSet);
     for (const t of others) {
       if ((works[t] as number) > candidates.count() * WORTH_EXCLUDING) break;

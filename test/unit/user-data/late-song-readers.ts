@@ -6,7 +6,7 @@ import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-mo
 import { playlistBackup } from '../../../peer/user-data/playlists/playlist-backup.ts';
 import { PLAYLIST_LINE } from '../../../peer/user-data/playlists/playlist-line.ts';
 import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
-import { hiddenTracks } from '../../../peer/user-data/unwanted.ts';
+import { hiddenTracks } from '../../../peer/library/unwanted.ts';
 import { anna, importingComputer } from '../../fixtures/parts/importing-computer.ts';
 import { audioNamed, file } from '../../fixtures/parts/library.ts';
 

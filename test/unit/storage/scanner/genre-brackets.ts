@@ -1,7 +1,7 @@
 // Genres with brackets or numbers stay whole, and what people chose under their shorter names still applies.
 import t from 'tap';
 import { profileNamed } from '../../../../peer/user-data/base/profile.ts';
-import { hiddenTracks } from '../../../../peer/user-data/unwanted.ts';
+import { hiddenTracks } from '../../../../peer/library/unwanted.ts';
 import { genreIdOf } from '../../../../storage/library/names.ts';
 import { fingerprintsOf, hasLapsed } from '../../../../storage/library/replaced-tags.ts';
 import { audioNamed, file, libraryWith } from '../../../fixtures/parts/library.ts';

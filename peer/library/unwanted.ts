@@ -2,16 +2,27 @@
 // autoplay and random lists all ask here.
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
+import { MUSIC } from '../../lib/music/libraries.ts';
 import type { Album } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { genreIdOf } from '../../storage/library/names.ts';
 import { musicOn, originalsOf } from '../../storage/library/originals.ts';
 import { albumOrOthersWith } from '../../storage/library/other-songs.ts';
-import type { Profile } from './base/profile.ts';
-import type { HiddenThing } from './hidden.ts';
-import { explicitRecordings } from './queues/explicit.ts';
-import type { People } from './user-data.ts';
-import { Viewer } from './viewer.ts';
+import {
+  BUILT_IN,
+  coversMusic,
+  librariesCovered,
+  librariesOfTrack,
+  type LibraryScope,
+  scopeKey,
+  tracksApart,
+  within,
+} from './libraries.ts';
+import type { Profile } from '../user-data/base/profile.ts';
+import type { HiddenThing } from '../user-data/hidden.ts';
+import { explicitRecordings } from '../user-data/queues/explicit.ts';
+import type { People } from '../user-data/user-data.ts';
+import { Viewer } from '../user-data/viewer.ts';
 
 /** The recordings that don't play for a person even when someone else asks for them: hidden songs, those of hidden
  *  artists, and explicit ones if those are turned off. */
@@ -54,6 +65,7 @@ async function tracksIn(
 interface Lookups {
   readonly state: string;
   readonly tracksByComputers: Map<string, readonly SongId[]>;
+  readonly tracksOutside: Map<string, readonly SongId[]>;
   /** Each of these tracks is the only one of its recording, and shares its id. */
   readonly soleTracks: Set<SongId>;
 }
@@ -63,7 +75,8 @@ const lookups = new WeakMap<Library, Lookups>();
 function lookupsIn(library: Library): Lookups {
   const state = `${library.version} ${library.filesVersion} ${library.recordings.version}`;
   let known = lookups.get(library);
-  if (known?.state !== state) known = { state, tracksByComputers: new Map(), soleTracks: new Set() };
+  if (known?.state !== state)
+    known = { state, tracksByComputers: new Map(), tracksOutside: new Map(), soleTracks: new Set() };
   lookups.set(library, known);
   return known;
 }
@@ -80,6 +93,42 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
   const tracks = known.get(key) ?? computers.flatMap((one) => [...musicOn(library, one).songIds()].filter(isOnlyThere));
   known.set(key, tracks);
   return tracks;
+}
+
+function tracksOutside(scope: LibraryScope, library: Library): readonly SongId[] {
+  const hasEverything = !scope.ids || (library.named.isEmpty && BUILT_IN.every((id) => scope.ids?.includes(id)));
+  if (hasEverything) return [];
+
+  const find = (): SongId[] => {
+    const isCovered = within(library, scope).track;
+    const rows = coversMusic(scope)
+      ? [...tracksApart(library).keys()].filter((row) => !isCovered(library.glanceAtRow(row)))
+      : library.rowsWhere((track) => !isCovered(track));
+    return Array.from(rows, (row) => library.idAt(row));
+  };
+  const known = lookupsIn(library).tracksOutside;
+  const tracks = known.get(scopeKey(scope)) ?? find();
+  known.set(scopeKey(scope), tracks);
+  return tracks;
+}
+
+/** The libraries that a pick comes from. One that starts from some songs stays in their libraries. If some of them are
+ *  in Music, as with a genre, it stays there, so that a few nursery rhymes don't let in all the others. */
+export function librariesToPickFrom(
+  people: People,
+  profile: Profile | undefined,
+  library: Library,
+  seeds: readonly SongId[] = [],
+): LibraryScope {
+  const usual = librariesCovered(people, profile, { isPick: true }) ?? {};
+  if (library.named.isEmpty) return usual;
+
+  const allowed = librariesCovered(people, profile)?.ids;
+  const isAllowed = (id: number): boolean => allowed?.includes(id) ?? true;
+  const tracks = seeds.flatMap((id) => library.song(library.recordings.trackOf(id)) ?? []);
+  const ids = [...new Set(tracks.flatMap((track) => librariesOfTrack(library, track)))].filter(isAllowed);
+  if (ids.length === 0) return usual;
+  return { ids: ids.includes(MUSIC) ? BUILT_IN.filter(isAllowed) : ids.sort((a, b) => a - b) };
 }
 
 /** Yields the recordings that have nothing but these tracks. */
@@ -103,6 +152,8 @@ interface Request {
   readonly chosen?: () => readonly SongId[];
   /** The viewer gets the result, and could work out a private playlist's songs from its gaps. Default: the person. */
   readonly viewer?: Viewer | undefined;
+  /** The libraries to pick from. Default: Music, or those that the person is limited to. */
+  readonly libraries?: LibraryScope | undefined;
 }
 
 const GROUPS = ['album', 'genre', 'playlist'] as const;
@@ -143,7 +194,7 @@ export class Unwanted {
   readonly #tracks: ReadonlySet<SongId>;
   readonly #library: Library;
 
-  /** @param profile undefined to leave nothing out */
+  /** @param profile undefined to leave out nothing but other libraries */
   static async of(
     people: People,
     profile: Profile | undefined,
@@ -152,6 +203,9 @@ export class Unwanted {
   ): Promise<Unwanted> {
     const recordings = profile ? refusedRecordings(people, profile, library) : new Set<SongId>();
     const tracks = profile ? await hiddenTracks(people, profile, library, request) : new Set<SongId>();
+    const libraries = request?.libraries ?? librariesToPickFrom(people, profile, library);
+    for (const id of tracksOutside(libraries, library)) tracks.add(id);
+
     for (const id of recordingsWithOnly(tracks, library)) recordings.add(id);
     return new Unwanted({ recordings, tracks }, library);
   }
@@ -166,7 +220,7 @@ export class Unwanted {
     return this.recordings.has(this.#library.recordings.idOf(song)) || this.#isOnHiddenAlbum(song);
   }
 
-  /** The same recording on an album that isn't hidden, if this song's album is. */
+  /** The same recording on an album that may be picked, if this song's album is hidden or in another library. */
   onWantedAlbum(song: SongId): SongId {
     if (!this.#isOnHiddenAlbum(song)) return song;
     return this.#library.recordings.tracksOf(song).find((track) => !this.#tracks.has(track)) ?? song;

@@ -15,9 +15,12 @@ function originalLine(file: SongFileJson): string {
   return `${format}, on ${nameOf({ id: computer, name: computerName, online })}${location ? `: ${location}` : ''}`;
 }
 
-export function fileLines({ originals, providers }: LocatedSong, computers: readonly ComputerJson[]): string[] {
-  const hasOnlyCopy = ({ id }: ComputerJson): boolean =>
-    providers.includes(id) && !originals.some(({ computer }) => computer === id);
-  const copies = computers.filter(hasOnlyCopy).map((computer) => `Copy on ${nameOf(computer)}`);
+/** The originals in all encodings, and then the copies of the listed one. */
+export function fileLines(song: LocatedSong, computers: readonly ComputerJson[]): string[] {
+  const { originals, providers, codec, sourceCodec = codec } = song;
+  const owners = originals.filter(({ encoding }) => encoding === song.id).map(({ computer }): string => computer);
+  const copies = computers
+    .filter(({ id }) => providers.includes(id) && !owners.includes(id))
+    .map((computer) => `${sourceCodec.toUpperCase()}, a copy on ${nameOf(computer)}`);
   return [...originals.map(originalLine), ...copies].map((line) => `  ${printable(line)}`);
 }

@@ -7,10 +7,10 @@ import { flac, type FixtureTags } from '../fixtures/audio.ts';
 import { fill } from '../fixtures/backups/backup-disks.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
-import { home } from '../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../fixtures/whole-peer.ts';
+import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
-import { knowsSongs } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { activeFilter, chooseInLibraryMenu } from './app-parts/library-menu.ts';
 import { becomesTrue, PHONE, shows, titlesBecome, UNREACHABLE } from './app-parts/visitor.ts';
@@ -58,14 +58,15 @@ async function startHall(t: Test) {
   await fill(where.music, Object.fromEntries(files));
   // A peer that only listens on loopback is not offered to pages as a fallback.
   const peer = await settledPeer(t, where, { name: 'hall', http: { port: 0 } });
-  await knowsSongs(peer, files.length);
-  return { peer, music: where.music };
+  const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}/api/${path}`)).json();
+  const countSongs = async (): Promise<number> => (await get('songs?limit=1')).total;
+  await until('the songs are scanned', SOON_MS, countSongs, (total) => total === files.length);
+  return { peer, get, music: where.music };
 }
 
 appTest('browsing the library', async (t, watch) => {
-  const { peer, music } = await startHall(t);
+  const { peer, get, music } = await startHall(t);
   const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: SMALL_PHONE });
-  const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}/api/${path}`)).json();
 
   await t.test('a random order stays after an album and a reload, until it is drawn again', async (t) => {
     const firstAlbums = async () => (await texts(page, '.tile h3')).slice(0, 8);

@@ -53,7 +53,7 @@ async function startHall(t: Test) {
   const where = await home(t);
   const files = Object.entries(SONGS).map(([path, tags], i) => {
     const seconds = path.startsWith('Tapes') ? 0.1 : 30;
-    return [path, flac({ seconds, frequency: 200 + i, tags })];
+    return [path, flac({ seconds, frequency: 200 + i, tags, audible: true })];
   });
   await fill(where.music, Object.fromEntries(files));
   // A peer that only listens on loopback is not offered to pages as a fallback.

@@ -25,7 +25,7 @@ for (const locale of ['en', 'es'])
     const paths = `/ /albums /albums/${song.albumId} /artists /artists/${song.artists[0].id} /songs /songs/${song.id}
       /search /search?q=donau /genres /genres/${genre.id} /liked /history /history/top /log /playlists /playlists/smart
       /playlists/${playlist.id} /playing /radio/${song.id} /like/${song.id} /charts /party /house /settings
-      /house/this-computer /recovery /import`;
+      /house/this-computer /recovery /import /folders /decades /composers /albums?order=random&decade=1990`;
     const overflowing: string[] = [];
     for (const path of paths.split(/\s+/)) {
       await page.evaluate(`history.pushState(null, '', '${path}'); dispatchEvent(new PopStateEvent('popstate'))`);

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import { store, stored } from '../../api/stored.ts';
-import { Button } from '../../components/controls.tsx';
+import { IconButton } from '../../components/controls.tsx';
 import { EmptyList, EmptyState } from '../../components/empty-state.tsx';
 import { artistPage, browse, lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -85,11 +85,7 @@ export function Albums() {
       filters={filters}
       orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => sortBy(one)))}
     >
-      {isRandom && (
-        <Button icon="shuffle" onClick={drawOrder}>
-          {browse.reshuffle}
-        </Button>
-      )}
+      {isRandom && <IconButton icon="shuffle" label={browse.reshuffle} onClick={drawOrder} />}
     </ListPage>
   );
 }

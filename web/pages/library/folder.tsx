@@ -13,7 +13,7 @@ import { usePages } from '../../components/lists/use-pages.ts';
 import { openMenu } from '../../components/menu.tsx';
 import { showError } from '../../components/toast.tsx';
 import { browse as words } from '../../locales/later-texts.ts';
-import { common, songMenu } from '../../locales/texts.ts';
+import { common, home, songMenu } from '../../locales/texts.ts';
 import type { LoadSongs } from '../../state/library/paged-songs.ts';
 import { sectionAddress } from '../../state/settings-sections.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
@@ -38,7 +38,7 @@ const Breadcrumbs = ({ parents }: Pick<FolderPageJson, 'parents'>): VNode => (
 );
 
 const FolderTile = (folder: FolderJson): VNode => (
-  <Tile {...folderSource(folder)} detail={common.songs(folder.songs)} cover={folder.cover}>
+  <Tile {...folderSource(folder)} detail={`${home.kinds.folder} · ${common.songs(folder.songs)}`} cover={folder.cover}>
     <IconButton
       icon="more"
       label={songMenu.moreAbout(folder.name)}

@@ -1,8 +1,9 @@
 // The row above the page. It holds the library's chips or a phone's Back button, and the person's button.
 import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { useLocation } from 'preact-iso';
+import { ErrorBoundary, lazy, useLocation } from 'preact-iso';
 import { IconButton } from '../../components/controls.tsx';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { goBack } from '../../components/navigate.ts';
 import { common, frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
@@ -23,6 +24,9 @@ import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
+
+const loadBrowse = lazyModule(() => import('../library/browse-button.tsx'));
+const BrowseButton = lazy(() => loadBrowse().then((module) => module.BrowseButton));
 
 export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;
 
@@ -60,6 +64,9 @@ export function Header(): VNode {
       <TitleBar />
       <header class={`top ${hasChips ? '' : 'slim'}`}>
         {hasChips ? <LibraryChips path={path} /> : <span>{path === '/' ? <Logo /> : <BackButton />}</span>}
+        <span class="wide push">
+          <ErrorBoundary>{hasChips && <BrowseButton />}</ErrorBoundary>
+        </span>
         <span class="slim push">
           <AccountButton />
         </span>

@@ -1,4 +1,4 @@
-// Leads to the library's pages that have no chip.
+// Leads to the library's pages that have no chip. It stands beside the chips, or on a phone in the bar below them.
 import type { VNode } from 'preact';
 import { Button } from '../../components/controls.tsx';
 import { linkItem, type MenuItem, openMenu } from '../../components/menu.tsx';

@@ -69,7 +69,9 @@ export function LibraryBar({ title, amount, field, filters, options = [], childr
             {words.menu}
           </Button>
         )}
-        <BrowseButton />
+        <span class="slim">
+          <BrowseButton />
+        </span>
         {children}
       </div>
       {needsWarning && (

@@ -1,9 +1,14 @@
-// The rules by which the library's pages recognise decades, singles and letters.
+// The rules by which the library's pages recognise decades, singles and letters, and list downloaded folders.
 import t from 'tap';
 import { letterOffsets } from '../../../lib/music/letters.ts';
 import { webModules } from '../../fixtures/parts/web-module.ts';
 
-const { decadeIn, isSingleOrEp } = await webModules('pages/songs/decade-words.ts', 'pages/library/releases.ts');
+const { decadeIn, isSingleOrEp, routeFor, StoredLibrary } = await webModules(
+  'pages/songs/decade-words.ts',
+  'pages/library/releases.ts',
+  'state/downloads/library/routes.ts',
+  'state/downloads/library/library.ts',
+);
 
 t.test('a decade is recognised in English and Spanish, but a bare number is not one', async (t) => {
   for (const words of ['90s', '1990s', "'90s", '’90s', "90's", 'The 90S', 'años 90', 'los anos  90', 'década de 1990'])
@@ -22,4 +27,25 @@ t.test('a release type decides what is a single or EP, and otherwise the songs a
 t.test('each letter is listed once, and a missing name has none', async (t) => {
   const letters = letterOffsets(['', '2 pac', 'abba', 'air', 'ŋa', 'ash', 'кино']);
   t.equal(letters.map(({ letter, offset }) => letter + offset).join(' '), '#1 A2 …4 ая6');
+});
+
+t.test('offline, the top folder lists the downloaded folders, and each has its songs in their order', async (t) => {
+  const list = (href: string, name: string, ids: string[]) => ({
+    href,
+    name,
+    songs: ids.map((id) => ({ id, album: '', cover: null })),
+  });
+  const lists = [
+    list('/folders/fo-1', 'Bootlegs', ['b', 'a']),
+    list('/folders/fo-2', '1977', ['a']),
+    list('/liked', 'Liked', ['c']),
+  ];
+  const get = (path: string) => routeFor(`/api/${path}`)(new StoredLibrary(lists, () => true));
+  const idsOf = (items: { id: string }[]): string => items.map(({ id }) => id).join();
+
+  const top = await get('tree');
+  t.strictSame([idsOf(top.folders), top.folder.songs, top.totalSongs], ['fo-1,fo-2', 2, 0]);
+  t.match(await get('tree?folder=fo-1&offset=1'), { folder: { name: 'Bootlegs' }, songs: [{ id: 'a' }] });
+  t.equal(idsOf((await get('tree/songs?folder=fo-1')).songs), 'b,a');
+  t.equal(await get('tree?folder=fo-3'), undefined);
 });

@@ -4,7 +4,10 @@ import { entryFor } from '../../lib/api/later-values.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { printable } from './text.ts';
 
-const TEXTS: Readonly<Record<ObstacleReason, (computer: string) => string>> = {
+/** No command deletes files, so none meets the obstacles that only a deletion has. */
+type Reason = Exclude<ObstacleReason, 'changed' | 'cue-track' | 'link' | 'in-backup'>;
+
+const TEXTS: Readonly<Record<Reason, (computer: string) => string>> = {
   offline: (computer) => `${computer} is offline; switch it on and try again`,
   'old-release': (computer) =>
     `${computer} runs an older release, or did when the files were uploaded; update it, or remove the files by hand`,
@@ -21,6 +24,6 @@ const TEXTS: Readonly<Record<ObstacleReason, (computer: string) => string>> = {
 /** @throws PeerError if the outcome reports an obstacle */
 export function checkOutcome({ obstacle }: TrashOutcomeJson): void {
   if (!obstacle) return;
-  const textOf = entryFor(TEXTS, obstacle.reason) ?? TEXTS.failed;
+  const textOf = entryFor(TEXTS, obstacle.reason as Reason) ?? TEXTS.failed;
   throw new PeerError('CANCELLED', printable(textOf(obstacle.computer)));
 }

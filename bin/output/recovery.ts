@@ -47,7 +47,11 @@ export function deletedSongsText(
     isLeftOut ? 'no longer shared' : `${formatAge(Date.now() - deletedAtMs)} ago`,
     COPIES[copy],
   ]);
-  return table(columns, rows, look).join('\n');
+
+  const files = songs.flatMap(({ title, deletedFile }) =>
+    deletedFile ? printable(`  ${deletedFile.computer}: ${deletedFile.location ?? title}`) : [],
+  );
+  return [...table(columns, rows, look), ...(files.length > 0 ? ['', 'Deleted files:', ...files] : [])].join('\n');
 }
 
 export const progressText = ({ songs, bytes, doneBytes, restored, existing, missing, ...rest }: RestoreJson): string =>

@@ -12,6 +12,10 @@ export const OBSTACLES = [
   'damaged',
   'busy',
   'failed',
+  'changed',
+  'cue-track',
+  'link',
+  'in-backup',
 ] as const;
 export type ObstacleReason = (typeof OBSTACLES)[number];
 
@@ -21,7 +25,10 @@ export const TrashOutcomeSchema = object({
     description: 'While it is running, repeat the request to wait for the result',
   },
   songs: { ...count, description: 'Songs that were put back, or moved to the trash' },
-  skipped: { ...count, description: 'Songs that have no copy to put back, or files that stay after an undo' },
+  skipped: {
+    ...count,
+    description: 'Songs that have no copy to put back, or files that stay after an undo or deletion',
+  },
   obstacle: {
     ...nullable(object({ reason: extensible(OBSTACLES), computer: text })),
     description: 'Why it stopped. cannot-keep: the data folder has no room for the files, or failed to store them.',

@@ -1,6 +1,6 @@
 // Adding music from any device. Every computer serves these routes, and forwards an upload to the computer with the
-// inbox, which is a music folder that accepts uploads.
-import { count, diskPath, id, OkSchema, peerId, profile, text, time } from './fields.ts';
+// inbox, which is a music folder that accepts uploads. Deleting files is here too, because it works like an undo.
+import { count, diskPath, fileId, id, OkSchema, peerId, profile, text, time } from './fields.ts';
 import type { Routes } from './route.ts';
 import {
   array,
@@ -13,6 +13,7 @@ import {
   object,
   oneOf,
   orNull,
+  type Parsed,
   string,
 } from './schema.ts';
 import { TrashOutcomeSchema } from './trash-outcome.ts';
@@ -118,6 +119,9 @@ const OfferedFilesSchema = array(
 );
 export type OfferedFile = Infer<typeof OfferedFilesSchema>[number];
 
+const ChosenFileSchema = input({ file: fileId, path: diskPath });
+export type ChosenFile = Parsed<typeof ChosenFileSchema>;
+
 const params = input({ id: uploadId });
 
 export const uploadRoutes = {
@@ -178,6 +182,13 @@ export const uploadRoutes = {
     audience: 'member',
     params,
     body: input({}, { undoKey }),
+    response: TrashOutcomeSchema,
+  },
+  'POST /api/files/delete': {
+    summary: "Move files of this computer to the trash, as POST /api/songs/files lists them. None goes if any can't.",
+    audience: 'machine',
+    body: input({ computer: peerId, files: array(ChosenFileSchema, { minItems: 1, maxItems: UPLOAD_FILES_MAX }) }),
+    bodyBytesMax: 1_000_000,
     response: TrashOutcomeSchema,
   },
 } as const satisfies Routes;

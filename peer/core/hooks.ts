@@ -25,10 +25,14 @@ export interface StationSource {
 }
 
 export class Hooks {
-  /** The songs of undone uploads, which the trash lists beside deleted songs. */
+  /** Deleted files and the songs of undone uploads, which the trash lists beside deleted songs. */
   uploadsInTrash: UploadsInTrash = {
     trashed: { known: async () => [], list: async () => [], discard: async () => [], refresh: () => undefined },
-    undone: { songs: async () => [], preparePutBack: async () => async () => done(0, 0) },
+    undone: {
+      songs: async () => [],
+      deletedPaths: async () => new Map(),
+      preparePutBack: async () => async () => done(0, 0),
+    },
   };
 
   stations: StationSource = {

@@ -4,7 +4,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Clock } from '../../lib/time.ts';
 import { isLastCopier } from '../copies/protection/copy-only.ts';
 import { leftOutIn, massDeletionIn } from '../copies/trash/mass-deletions.ts';
-import type { UploadsInTrash } from '../recovery/undone-uploads.ts';
+import { type UploadsInTrash, withoutKept } from '../recovery/undone-uploads.ts';
 import type { Session } from './session/session.ts';
 
 type TrashedUploads = Awaited<ReturnType<UploadsInTrash['trashed']['known']>>;
@@ -12,7 +12,7 @@ type TrashedUploads = Awaited<ReturnType<UploadsInTrash['trashed']['known']>>;
 interface TrashContents {
   /** The deleted songs, without those of undone uploads. */
   readonly deleted: Session['trash']['songs'];
-  /** The computer that keeps each song of an undone upload, by the song's id. */
+  /** The computer that keeps each deleted file and each song of an undone upload, by its id in the trash. */
   readonly undoneUploads: ReadonlyMap<string, PeerId>;
   /** The trash's own finding, which takes undone uploads for deletions. */
   readonly massDeletion: Session['trash']['massDeletion'];
@@ -22,7 +22,7 @@ interface TrashContents {
 export function trashContentsOf({ trash }: Session, uploads: TrashedUploads): TrashContents {
   const undoneUploads = new Map(uploads.map(({ id, computer }) => [id, computer]));
   const { massDeletion } = trash;
-  const deleted = trash.songs.filter(({ id }) => !undoneUploads.has(id));
+  const deleted = withoutKept(trash.songs, uploads);
   return { deleted, undoneUploads, massDeletion, leftOut: leftOutIn(deleted) };
 }
 
@@ -32,7 +32,7 @@ export function trashStatus(
 ): StatusJson['trash'] {
   const deletedOnlyHere = deleted.filter(({ copiers }) => isLastCopier(self, copiers, catalog));
   const uploadsOnlyHere = [...undoneUploads.values()].filter((computer) => computer === self);
-  // Undone uploads are in the trash on purpose, so they don't count as a mass deletion.
+  // Kept files are in the trash on purpose, so they don't count as a mass deletion.
   const mayCountUploads = massDeletion && undoneUploads.size > 0;
 
   return {

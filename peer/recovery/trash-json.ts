@@ -1,10 +1,11 @@
 // The trash as the API shows it.
 import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type DeletedSong, hasCopy } from '../copies/trash/deleted-song.ts';
 import { searchTrash } from './trash-search.ts';
-import type { UndoneSong } from './undone-uploads.ts';
+import { type UndoneSong, withoutKept } from './undone-uploads.ts';
 
 interface Context {
   readonly library: Library;
@@ -12,7 +13,12 @@ interface Context {
   /** The names of the other computers that have to empty the trash of a song. */
   readonly othersToEmpty: (song: SongId) => string[];
   readonly search?: string | undefined;
-  /** The songs of undone uploads. Undoing an upload also records deletions, which are hidden in favour of these. */
+  readonly nameOf: (peer: PeerId) => string;
+  /** Whether emptying the trash here deletes the files that a computer keeps. */
+  readonly emptiesFilesOf: (peer: PeerId) => boolean;
+  /** The paths of the deleted files that the caller may see, by their ids in the trash. */
+  readonly paths: ReadonlyMap<string, string> | undefined;
+  /** The deleted files and the songs of undone uploads. */
   readonly uploaded: readonly UndoneSong[];
   readonly page: <T>(songs: readonly T[]) => readonly T[];
 }
@@ -59,26 +65,31 @@ function matchesIn(songs: readonly DeletedSong[], context: Context): readonly De
   return songs.filter(({ id }) => found.has(id));
 }
 
-function uploadedSongs({ uploaded, isOnline, search }: Context): DeletedSongJson[] {
+function originOf({ id, fileOf, computer }: UndoneSong, context: Context): Partial<DeletedSongJson> {
+  if (!fileOf) return { isUndoneUpload: true };
+  const name = context.nameOf(computer);
+  const path = context.paths?.get(id);
+  return {
+    deletedFile: { song: fileOf, computer: name, ...(path && { location: displayPath(path) }) },
+    ...(!context.emptiesFilesOf(computer) && { deletedOn: [name] }),
+  };
+}
+
+function uploadedSongs(context: Context): DeletedSongJson[] {
+  const { uploaded, isOnline, search } = context;
   const songs = uploaded
     .toSorted((a, b) => b.deletedAtMs - a.deletedAtMs)
-    .map(({ computer, ...song }): DeletedSongJson => ({
-      ...song,
-      copy: isOnline(computer) ? 'online' : 'offline',
-      replaced: false,
-      tagsOnly: false,
-      isUndoneUpload: true,
-    }));
+    .map((kept): DeletedSongJson => {
+      const { computer, fileOf: _, ...song } = kept;
+      const copy = isOnline(computer) ? 'online' : 'offline';
+      return { ...song, copy, replaced: false, tagsOnly: false, ...originOf(kept, context) };
+    });
   return search === undefined ? songs : searchTrash(songs, search);
 }
 
 export function toTrashJson(all: readonly DeletedSong[], context: Context): TrashJson {
-  const undone = new Set(context.uploaded.map(({ id }) => id));
   const uploaded = uploadedSongs(context);
-  const deleted = matchesIn(
-    all.filter(({ id }) => !undone.has(id)),
-    context,
-  );
+  const deleted = matchesIn(withoutKept(all, context.uploaded), context);
   const page = context.page([...uploaded, ...byAlbum(deleted, context.library)]);
   return {
     total: uploaded.length + deleted.length,

@@ -33,13 +33,13 @@ export const syncFile = (path: Path): Promise<void> =>
 export const syncFolder = (folder: Path): Promise<void> => sync(folder, 'r', CANNOT_SYNC_FOLDER);
 
 /** Like `mkdir -p`. Node's own recursive mkdir never returns where a file system takes no folders, as in /proc. */
-export async function makeFolder(folder: string, mode = 0o700): Promise<void> {
-  const parent = dirname(folder);
+export async function makeFolder(folder: Path, mode = 0o700): Promise<void> {
+  const parent = folderOf(folder);
   try {
     await mkdir(folder, { mode });
   } catch (error) {
     if (codeOf(error) === 'EEXIST') return;
-    if (codeOf(error) !== 'ENOENT' || parent === folder) throw error;
+    if (codeOf(error) !== 'ENOENT' || String(parent) === String(folder)) throw error;
     await makeFolder(parent, mode);
     // Another task may be creating the same folders.
     await mkdir(folder, { mode }).catch((again: unknown) =>

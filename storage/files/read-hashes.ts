@@ -21,7 +21,7 @@ export interface FilePart {
 export const isFileError = (error: unknown): boolean => error instanceof Error && 'syscall' in error;
 
 /** The SHA-256 of a whole file, in hex. */
-export async function hashOfFile(path: string): Promise<string> {
+export async function hashOfFile(path: string | Buffer): Promise<string> {
   const hash = createHash('sha256');
   for await (const bytes of blocksOf(path)) hash.update(bytes);
   return hash.digest('hex');

@@ -88,7 +88,9 @@ async function findSource(scan: Scan): Promise<Original | undefined> {
   const suspects = known.length > 0 ? known.filter(({ isDamaged }) => isDamaged) : similar;
 
   for (const before of suspects) {
-    if (before.path === after.path || !(await isDamagedCopy({ ...scan, before }))) continue;
+    // A new file at the path of a deleted one is a replacement, unless it is the damaged file that was put back.
+    const isPutBack = !scan.before && before.isDamaged && looksUntouched(before, after);
+    if ((before.path === after.path && !isPutBack) || !(await isDamagedCopy({ ...scan, before }))) continue;
     if ((await verifyOriginal(before, unpaced)) !== 'intact') return before;
   }
   return undefined;

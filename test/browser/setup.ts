@@ -9,6 +9,7 @@ import './app-parts/personal-backups.ts';
 import './app-parts/recovery.ts';
 import './app-parts/empty-trash.ts';
 import './app-parts/put-back.ts';
+import './app-parts/delete-file.ts';
 import './app-parts/backup-disk.ts';
 import './app-parts/other-files.ts';
 import './app-parts/allow-phone.ts';

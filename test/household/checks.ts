@@ -99,7 +99,7 @@ export async function viewThrough({ house }: World, client: Client): Promise<Vie
     likes: stars.flatMap(({ songId, otherIds = [] }) => [songId, ...otherIds]).sort(),
     playlists: (await Promise.all(playlists.map(pageOf))).flat(),
     stations: (await client.api('GET /api/stations')).map(({ name }) => name),
-    trash: trash.songs.map(({ id }) => id),
+    trash: trash.songs.map(({ id, deletedFile }) => deletedFile?.song ?? id),
     deletedPlaylists: deleted.map(({ name }) => name),
     protectedSongs: safe.protection?.songs ?? 0,
     protectedOnline: safe.protected ?? 0,

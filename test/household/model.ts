@@ -11,6 +11,8 @@ export interface Song {
   id?: string;
   /** The IDs that it had while its file was still being written. */
   readonly earlierIds?: readonly string[];
+  /** Whether its file was removed with Delete file, so that its computer keeps it. */
+  isKept?: boolean;
   /** Every computer that has ever had it as a file. */
   readonly owners: Set<string>;
 }

@@ -96,6 +96,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'uploadAlbum',
       'undoUpload',
       'deleteSong',
+      'deleteFile',
       'putBack',
       'stallFolder',
       'failFolder',

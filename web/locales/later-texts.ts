@@ -18,6 +18,7 @@ export const {
   copies,
   correctPage,
   damage,
+  deleteFiles,
   devicePicker,
   downloads,
   errorReasons,

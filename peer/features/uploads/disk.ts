@@ -14,7 +14,7 @@ export const STAGING = '.spotify-peer-uploads';
 /** Treats an error as a missing file, unless it is a disk fault, which says nothing about whether a name is free. */
 const absent = (error: unknown): Promise<never> | undefined => (isDiskFault(error) ? Promise.reject(error) : undefined);
 
-export const statsOf = (path: string) => lstat(path).catch(absent);
+export const statsOf = (path: string | Buffer) => lstat(path).catch(absent);
 export const namesIn = async (folder: string): Promise<string[]> => (await readdir(folder).catch(absent)) ?? [];
 
 export function inboxMissing(cause?: unknown): PeerError {
@@ -63,7 +63,7 @@ export async function bytesBelow(folder: string): Promise<number> {
 
 export const freeBytesAt = (folder: string): Promise<number> => statfs(folder).then(usableBytes, () => 0);
 
-export async function areSameFiles(one: string, other: string): Promise<boolean> {
+export async function areSameFiles(one: string | Buffer, other: string): Promise<boolean> {
   const a = await statsOf(one);
   const b = await statsOf(other);
   if (!a?.isFile() || !b?.isFile() || a.size !== b.size) return false;

@@ -17,7 +17,7 @@ import type { Clock } from '../../../lib/time.ts';
 import { readdir, rm, rmdir } from '../../../storage/gate/fs.ts';
 import { gateOf, type HeldGate, holdGate } from '../../../storage/gate/gates.ts';
 import { bytesBelow, diskFull, freeBytesAt, inboxMissing, problemOf, STAGING, uploadError } from './disk.ts';
-import { type InboxSetting, isKept, Records, type Result, type UploadRecord } from './records.ts';
+import { type FileDeletion, type InboxSetting, isKept, Records, type TrashFile, type UploadRecord } from './records.ts';
 import { type Piece, Staging } from './staging.ts';
 import type { PlanOptions } from './store.ts';
 
@@ -40,6 +40,7 @@ type Offer = Pick<UploadRecord, 'id' | 'network' | 'person' | 'files' | 'undoKey
 export class Inbox {
   setting: InboxSetting = { path: null, quotaBytes: 0 };
   readonly records = new Map<string, UploadRecord>();
+  readonly deletions = new Set<FileDeletion>();
   readonly #options: InboxOptions;
   readonly #saved: Records;
   /** The uploads that have not ended, with their temporary files. */
@@ -68,8 +69,9 @@ export class Inbox {
   /** Reads the saved uploads, and resumes those that a stop interrupted. */
   load(): Promise<void> {
     return this.#changes.run(async () => {
-      const { setting, records } = await this.#saved.load();
+      const { setting, records, deletions } = await this.#saved.load();
       this.#use(setting);
+      for (const deletion of deletions) this.deletions.add(deletion);
 
       for (const record of records) {
         this.records.set(record.id, record);
@@ -227,11 +229,28 @@ export class Inbox {
     });
   }
 
-  /** Changes the results of a finished upload, on the disk first. */
-  async rewrite(record: UploadRecord, change: (result: Result) => Result): Promise<void> {
-    const results = record.results.map(change);
-    await this.#saved.save({ ...record, results });
+  /** Changes the results of a finished upload or of a deletion, on the disk first. */
+  async rewrite(record: UploadRecord | FileDeletion, change: (file: TrashFile) => Partial<TrashFile> | undefined) {
+    const results = record.results.map((file) => {
+      const changed = change(file);
+      return changed ? { ...file, ...changed, json: { ...file.json, ...changed.json } } : file;
+    });
+    await this.#saved.save({ ...record, results } as typeof record);
     record.results = results;
+  }
+
+  async addDeletion(deletion: FileDeletion): Promise<void> {
+    await this.#saved.save(deletion);
+    this.deletions.add(deletion);
+  }
+
+  /** Removes the records of the deletions that have no file in the trash. */
+  async dropEmptyDeletions(): Promise<void> {
+    for (const deletion of this.deletions) {
+      if (deletion.results.some(isKept)) continue;
+      await this.#saved.remove(deletion.id);
+      this.deletions.delete(deletion);
+    }
   }
 
   #now(): number {

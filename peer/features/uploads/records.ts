@@ -1,5 +1,5 @@
-// Stores the setting of the inbox (the music folder for uploads) and a record of each upload, as JSON files in the data
-// folder.
+// Stores the setting of the inbox (the music folder for uploads) and a record of each upload and of each use of Delete
+// file, as JSON files in the data folder.
 import { join } from 'node:path';
 import { INBOX_QUOTA_BYTES } from '../../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson, UploadResultJson } from '../../../lib/api/uploads.ts';
@@ -12,11 +12,9 @@ export interface InboxSetting {
   readonly quotaBytes: number;
 }
 
-/** The outcome for one uploaded file. */
-export interface Result {
-  readonly json: Omit<UploadResultJson, 'verified'>;
-  /** The file's temporary path. */
-  readonly staged: string;
+/** A file that can be moved from a music folder to the trash. */
+export interface TrashFile {
+  readonly json: Pick<UploadResultJson, 'storedAs' | 'title' | 'artist'>;
   readonly audio?: {
     readonly song: SongId;
     readonly file: FileId;
@@ -25,19 +23,28 @@ export interface Result {
     /** More than one for the image of a cue sheet. */
     readonly tracks: number;
   };
-  /** The content id of a cover or of lyrics. */
-  readonly companion?: string | undefined;
-  /** The file's hash. It is only recorded for files that the upload added, and only since release 0.5. */
+  /** The id under which the trash lists a deleted file, because a song may have several. */
+  readonly trashId?: SongId;
+  /** The file's hash. An upload only records it for files that it added, and only since release 0.5. */
   readonly sha256?: string;
   readonly bytes?: number;
-  /** The modification time that the file had when an undo removed it. */
+  /** The modification time that the file had when it was removed. */
   readonly changedMs?: number;
   /** leaving: it has a verified copy, and is being removed. kept: it is in the trash. gone: it was deleted for good. */
   readonly undone?: { readonly state: 'leaving' | 'kept' | 'gone'; readonly atMs: number } | undefined;
 }
 
+/** The outcome for one uploaded file. */
+export interface Result extends TrashFile {
+  readonly json: Omit<UploadResultJson, 'verified'>;
+  /** The file's temporary path. */
+  readonly staged: string;
+  /** The content id of a cover or of lyrics. */
+  readonly companion?: string | undefined;
+}
+
 /** Whether the data folder holds a copy of the file. */
-export const isKept = ({ undone }: Result): boolean => undone !== undefined && undone.state !== 'gone';
+export const isKept = ({ undone }: TrashFile): boolean => undone !== undefined && undone.state !== 'gone';
 
 export interface UploadRecord {
   readonly id: string;
@@ -57,6 +64,13 @@ export interface UploadRecord {
   results: readonly Result[];
 }
 
+/** The files that a person deleted at one time. Their `storedAs` is a full path. */
+export interface FileDeletion {
+  readonly id: string;
+  readonly isDeletion: true;
+  results: readonly TrashFile[];
+}
+
 export class Records {
   readonly #folder: string;
 
@@ -65,20 +79,22 @@ export class Records {
   }
 
   /** Damaged files are ignored. The music doesn't depend on them. */
-  async load(): Promise<{ setting: InboxSetting; records: UploadRecord[] }> {
+  async load(): Promise<{ setting: InboxSetting; records: UploadRecord[]; deletions: FileDeletion[] }> {
     let setting: InboxSetting = { path: null, quotaBytes: INBOX_QUOTA_BYTES };
     const records: UploadRecord[] = [];
+    const deletions: FileDeletion[] = [];
     for (const name of await readdir(this.#folder).catch(() => [])) {
       const value = await readFile(join(this.#folder, name), 'utf8')
         .then(JSON.parse)
         .catch(() => undefined);
       if (name === 'setting.json' && Number.isSafeInteger(value?.quotaBytes)) setting = value;
       else if (name === `${value?.id}.json` && Array.isArray(value.files)) records.push(value);
+      else if (name === `${value?.id}.json` && value.isDeletion && Array.isArray(value.results)) deletions.push(value);
     }
-    return { setting, records };
+    return { setting, records, deletions };
   }
 
-  async save(value: InboxSetting | UploadRecord): Promise<void> {
+  async save(value: InboxSetting | UploadRecord | FileDeletion): Promise<void> {
     const path = join(this.#folder, `${'id' in value ? value.id : 'setting'}.json`);
     await makeFolder(this.#folder);
     await saveFile(path, JSON.stringify(value));

@@ -1,4 +1,4 @@
-// Routes for adding music.
+// Routes for adding music, and for deleting files.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
 import { type Caller, isOwner, viewerOf } from '../../http/auth/viewers.ts';
 import type { Handlers } from '../../http/route.ts';
@@ -49,4 +49,6 @@ export const uploadHandlers = (uploads: MusicUploads): Handlers<typeof uploadRou
       : { profile: (await viewerOf(call)).profile ?? null, undoKey: null };
     return uploads.undo(params.id, { ...proof, isOwner: await isOwner(call) });
   },
+
+  'POST /api/files/delete': ({ body }) => uploads.deleteFiles(body.computer, body.files),
 });

@@ -1,5 +1,5 @@
-// The songs of undone uploads on all computers, which the trash lists beside deleted songs. Each computer announces
-// its changes, and its last list is remembered while it is offline.
+// The deleted files and the songs of undone uploads that any computer keeps, which the trash lists beside deleted
+// songs. Each computer announces its changes, and its last list is remembered while it is offline.
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { type Millis, systemClock, within } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -37,13 +37,14 @@ export class TrashedUploads {
     this.#receiverOf = receiverOf;
   }
 
-  /** Lists the songs from the computers' last answers, without asking again. Songs that are in the library are left
-   *  out. Each other song appears once, from an online computer if possible. */
+  /** Lists the songs from the computers' last answers, without asking again. Uploaded songs that are in the library
+   *  are left out, but a deleted file is always listed. Each id appears once, from an online computer if
+   *  possible. */
   async known(): Promise<UndoneSong[]> {
     const { catalog } = await this.#context.core.session();
     const online = await this.#computers();
     const kept = [...this.#lists.values()].flat();
-    const isHidden = await Promise.all(kept.map((song) => isInLibrary(song, catalog)));
+    const isHidden = await Promise.all(kept.map(async (song) => !song.fileOf && isInLibrary(song, catalog)));
     const rank = ({ computer }: TrashedSong): number => Number(online.includes(computer));
     const songs = kept
       .filter((_, i) => !isHidden[i])

@@ -4,24 +4,28 @@ import type { FileId } from '../../../lib/ids.ts';
 import { hashOfFile } from '../../../storage/files/read-hashes.ts';
 import { realpath } from '../../../storage/gate/fs.ts';
 import { statsOf } from './disk.ts';
-import type { Result, UploadRecord } from './records.ts';
+import type { Result, TrashFile, UploadRecord } from './records.ts';
 
-const pathOf = ({ json }: Result): string => json.storedAs ?? '';
-const stemOf = (result: Result): string => pathOf(result).replace(/\.[^./]*$/, '');
+const pathOf = ({ json }: TrashFile): string => json.storedAs ?? '';
+const stemOf = (result: TrashFile): string => pathOf(result).replace(/\.[^./]*$/, '');
 
 /** Whether the upload added this file, and it has not been undone since. */
 export const isAdded = ({ json, undone }: Result): boolean => json.outcome === 'added' && !undone;
 export const hasSongs = ({ results }: UploadRecord): boolean => results.some((each) => each.audio && isAdded(each));
 
 /** A file named after a song belongs to that song. Any other file belongs to the songs in or below its folder. */
-export function belongsTo(file: Result, songs: readonly Result[], { results }: UploadRecord): boolean {
-  const isNamesake = (song: Result): boolean => song.audio !== undefined && stemOf(song) === stemOf(file);
+export function belongsTo(
+  file: TrashFile,
+  songs: readonly TrashFile[],
+  { results }: { readonly results: readonly TrashFile[] },
+): boolean {
+  const isNamesake = (song: TrashFile): boolean => song.audio !== undefined && stemOf(song) === stemOf(file);
   if (results.some(isNamesake)) return songs.some(isNamesake);
   return songs.some((song) => pathOf(song).startsWith(`${posix.dirname(pathOf(file))}/`));
 }
 
 /** A symbolic link in the path counts as a change, because it may lead out of the music folder. */
-export async function isUnchanged(root: string, file: Result): Promise<boolean> {
+export async function isUnchanged(root: string, file: TrashFile): Promise<boolean> {
   const path = join(root, pathOf(file));
   if (!(await statsOf(path))?.isFile() || (await realpath(path)) !== join(await realpath(root), pathOf(file)))
     return false;

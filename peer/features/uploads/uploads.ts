@@ -3,7 +3,7 @@
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
 import { UPLOADS_KEPT_MAX } from '../../../lib/api/upload-limits.ts';
-import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
+import type { ChosenFile, InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
 import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../../lib/ids.ts';
@@ -12,7 +12,7 @@ import { hasBackupName } from '../../../storage/disks/backup-root.ts';
 import { containsFolder } from '../../../storage/gate/contains-folder.ts';
 import { mkdir, realpath } from '../../../storage/gate/fs.ts';
 import { LongRequests } from '../../recovery/long-requests.ts';
-import { type Outcome, shownName, stoppedBy } from '../../recovery/outcome.ts';
+import { type Outcome, shownName, stopped, stoppedBy } from '../../recovery/outcome.ts';
 import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadContext } from './context.ts';
@@ -55,9 +55,9 @@ async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
 }
 
 export class MusicUploads {
-  /** The undone uploads that this computer stores. */
+  /** The deleted files and undone uploads that this computer keeps. */
   readonly undone: UndoneUploads;
-  /** The songs of undone uploads on all computers. */
+  /** Those on all computers. */
   readonly trashed: TrashedUploads;
   readonly #undoing = new LongRequests();
   readonly #context: UploadContext;
@@ -103,7 +103,11 @@ export class MusicUploads {
 
   start(): void {
     const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#context.onError(error));
-    void this.undone.sweep().then(() => this.#stop.signal.aborted || this.trashed.refresh());
+    void this.undone.sweep().then(() => {
+      if (this.#stop.signal.aborted) return;
+      this.trashed.refresh();
+      this.undone.confirmRemovals().catch(report);
+    });
     // Emptying the trash is announced as a change of the cache.
     this.#context.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
   }
@@ -193,6 +197,21 @@ export class MusicUploads {
         .then((receiver) => receiver.undo(id, undoer))
         .catch((error: unknown) => stoppedBy(error, shownName(members, peer)))
         .finally(() => this.trashed.refresh());
+    });
+  }
+
+  /** @param computer is named because a page may have failed over to another one, which has the same paths
+   *  @throws PeerError FORBIDDEN */
+  deleteFiles(computer: PeerId, files: readonly ChosenFile[]): Promise<Outcome> {
+    return this.#undoing.run([computer, files], async () => {
+      const { core } = this.#context;
+      if (computer === core.id)
+        return this.undone.deleteFiles(files).catch((error: unknown) => stoppedBy(error, core.name));
+
+      const { members } = await core.session();
+      const name = shownName(members, computer);
+      if (!members.isOnline(computer)) return stopped('offline', name);
+      throw new PeerError('FORBIDDEN', `those files are on ${name}; open the app on that computer to delete them`);
     });
   }
 

@@ -4,23 +4,31 @@ import { PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../recovery/backup/automatic.ts';
 import { shownName } from '../../recovery/outcome.ts';
 import { toTrashJson } from '../../recovery/trash-json.ts';
+import { withoutKept } from '../../recovery/undone-uploads.ts';
 import { disposition } from '../audio.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, written } from '../shared.ts';
 
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
-  'GET /api/trash': async ({ query, core }) => {
+  'GET /api/trash': async ({ query, core, access, request }) => {
     await core.storage.noticeDisk();
     const { catalog, trash, members } = await core.session();
     await catalog.settled();
     await trash.settled();
-    const uploaded = await core.hooks.uploadsInTrash.trashed.list();
+
+    const { trashed, undone } = core.hooks.uploadsInTrash;
+    const uploaded = await trashed.list();
+    const seesPaths = uploaded.some(({ fileOf }) => fileOf) && (await access.managesComputer(request));
+    const paths = seesPaths ? await undone.deletedPaths() : undefined;
     const library = await catalog.library();
     return toTrashJson(trash.songs, {
       library,
       uploaded,
+      paths,
       isOnline: members.isOnline,
+      nameOf: (peer) => (peer === core.id ? core.name : shownName(members, peer)),
+      emptiesFilesOf: (peer) => !core.open || peer === core.id,
       othersToEmpty: (song) => trash.othersToEmpty(song).map((peer) => shownName(members, peer)),
       search: query.q,
       page: (songs) => pageOf(songs, query),
@@ -33,14 +41,25 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   },
 
   'POST /api/trash/remove': async ({ body, core }) => {
-    const { trash } = await core.session();
-    const uploaded = await core.hooks.uploadsInTrash.trashed.discard(body.songs);
-    const { acknowledged, removed } = await trash.remove(body.songs);
+    const { catalog, trash } = await core.session();
+    const { trashed } = core.hooks.uploadsInTrash;
+    await catalog.settled();
+    await trash.settled();
+
+    // A song's copies go with the last of its deleted files, behind which the song was hidden.
+    const chosen = new Set(body.songs);
+    const kept = await trashed.list();
+    const listed = new Set(withoutKept(trash.songs, kept).map(({ id }) => id));
+    const staying = kept.filter(({ id }) => !chosen.has(id));
+    const uncovered = withoutKept(trash.songs, staying).flatMap(({ id }) => (listed.has(id) ? [] : id));
+
+    const uploaded = await trashed.discard(body.songs);
+    const { acknowledged, removed } = await trash.remove([...chosen, ...uncovered]);
 
     // A song of an undone upload may also be in the ordinary trash.
-    const gone = new Set([...uploaded, ...removed]);
+    const gone = new Set([...uploaded, ...removed].filter((id) => chosen.has(id)));
     // An upload that another computer keeps is still listed.
-    for (const { id } of await core.hooks.uploadsInTrash.trashed.known()) gone.delete(id);
+    for (const { id } of await trashed.known()) gone.delete(id);
     return { acknowledged, removed: gone.size };
   },
 

@@ -257,7 +257,7 @@ export const RECOVERY_ACTIONS = {
       const { house, model } = world;
       const client = house.client(computer);
       const { songs } = await house.time.during(client.api('GET /api/trash'));
-      const ids = new Set(songs.map(({ id }) => id));
+      const ids = new Set(songs.map(({ id, deletedFile }) => deletedFile?.song ?? id));
       await client.api('POST /api/trash/empty');
       for (const [song, deletion] of model.networkOf(computer).deletedSongs) {
         deletion.mayGo ||= ids.has(model.song(song).id ?? '');
@@ -265,7 +265,7 @@ export const RECOVERY_ACTIONS = {
       }
       await synced(world);
       await copied(world);
-      const listed = songs.map(({ id }) => model.titleOf(id));
+      const listed = [...ids].map((id) => model.titleOf(id));
       const [breach] = wronglyEmptied(model, computer, { listed, before: model.holdings, after: house.holdings() });
       if (breach) throw new BreachError(breach);
     },

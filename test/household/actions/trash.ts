@@ -1,12 +1,13 @@
-// Undoing uploads, dropping a music folder, and putting songs back through any computer that is on.
+// Deleting files, undoing uploads, dropping a music folder, and putting songs back through any computer that is on.
 import { mkdirSync } from 'node:fs';
-import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
+import { outcomeOf, putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, met, PROFILE } from '../checks.ts';
 import { takeAway } from '../drill.ts';
 import type { Model, Upload } from '../model.ts';
 import { BreachError } from '../rules.ts';
 import { switchOn } from './computers.ts';
+import { intactFiles } from './files.ts';
 
 const withThrough = <Details extends { computer: string }>(model: Model, choices: readonly Details[]) =>
   withEach(choices, 'through', ({ computer }) => [computer, ...model.onlineOthersOf(computer).map(({ name }) => name)]);
@@ -22,10 +23,14 @@ function isOnlyOwner(model: Model, computer: string, song: string): boolean {
   return owners.size === 1 && owners.has(computer);
 }
 
+/** Whether a computer keeps the song's very file for the trash. */
+const hasKeptFile = (model: Model, song: string): boolean =>
+  Boolean(model.song(song).isKept || model.uploads.get(model.song(song).album)?.isUndone);
+
 /** The deleted songs that only this computer has had, and that it has to be able to get back. */
 const returnable = (model: Model, computer: string): string[] =>
   [...model.networkOf(computer).deletedSongs].flatMap(([song, deletion]) => {
-    const isKept = model.canGet(computer, song) || model.uploads.get(model.song(song).album)?.isUndone;
+    const isKept = model.canGet(computer, song) || hasKeptFile(model, song);
     return isKept && !deletion.mayGo && model.isRecent(deletion, computer) && isOnlyOwner(model, computer, song)
       ? song
       : [];
@@ -41,7 +46,40 @@ function checkFiles(world: World, computer: string, expected: readonly string[],
   throw new BreachError({ rule: 'loss', text });
 }
 
+async function crashAndRestart(world: World, computer: string): Promise<void> {
+  await world.house.rescan(computer);
+  await checkAfterStep(world, { isHurried: true });
+  await takeAway(world, computer, 'kill');
+  world.model.computer(computer).state = 'on';
+  await world.house.start(computer);
+  await met(world, { isRealTime: true });
+}
+
 export const TRASH_ACTIONS = {
+  deleteFile: action({
+    weight: 0,
+    choices: (model) =>
+      intactFiles(model).filter(
+        ({ computer, song }) =>
+          ready(model).some((each) => each.computer === computer) && isOnlyOwner(model, computer, song),
+      ),
+    tell: ({ computer, song }) => `"${song}" is deleted in the app on ${computer}, which crashes and restarts.`,
+    async run(world, { computer, song }) {
+      const { house, model } = world;
+      const client = house.client(computer);
+      const staying = filesOn(world, computer).filter((each) => each !== song);
+      const listed = await client.api('POST /api/songs/files', { body: { songs: [model.song(song).id as string] } });
+      const files = listed.files.flatMap(({ file, path }) => (path === undefined ? [] : { file, path }));
+
+      const body = { computer: house.idOf(computer), files };
+      const outcome = await house.time.during(outcomeOf(() => client.api('POST /api/files/delete', { body })));
+      checkFiles(world, computer, staying, outcome);
+      model.song(song).isKept = true;
+      model.deleteFile(computer, song);
+      await crashAndRestart(world, computer);
+    },
+  }),
+
   undoUpload: action({
     weight: 0,
     choices: (model) =>
@@ -62,12 +100,7 @@ export const TRASH_ACTIONS = {
       checkFiles(world, computer, staying, outcome);
       upload.isUndone = true;
       for (const song of songs) model.deleteFile(computer, song);
-      await house.rescan(computer);
-      await checkAfterStep(world, { isHurried: true });
-      await takeAway(world, computer, 'kill');
-      model.computer(computer).state = 'on';
-      await house.start(computer);
-      await met(world, { isRealTime: true });
+      await crashAndRestart(world, computer);
     },
   }),
 
@@ -122,7 +155,7 @@ export const TRASH_ACTIONS = {
       const trash = await house.time.during(readTrash(client));
       // A deleted song stays in the library instead if a computer that is gone is still thought to have it.
       const songs = returnable(model, computer).filter(
-        (song) => model.uploads.get(model.song(song).album)?.isUndone || trash.some(({ title }) => title === song),
+        (song) => hasKeptFile(model, song) || trash.some(({ title }) => title === song),
       );
       const expected = [...filesOn(world, computer), ...songs];
       const chosen = trash.filter(({ title }) => songs.includes(title));
@@ -131,7 +164,10 @@ export const TRASH_ACTIONS = {
         outcome.obstacle?.reason === 'offline' ? model.computers.get(outcome.obstacle.computer) : undefined;
       if (waitsFor && waitsFor.state !== 'on') return `It waits for ${waitsFor.name}.`;
       checkFiles(world, computer, expected, outcome);
-      for (const song of songs) model.uploads.delete(model.song(song).album);
+      for (const song of songs) {
+        model.uploads.delete(model.song(song).album);
+        model.song(song).isKept = false;
+      }
       return house.rescan(computer);
     },
   }),

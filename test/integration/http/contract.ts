@@ -307,6 +307,9 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/uploads');
   const wrong = await uploadTo(peer.httpUrl, { 'wrong.flac': flac({ frequency: 987 }) });
   await undoUpload({ api }, wrong.id);
+  await api('POST /api/files/delete', {
+    body: { computer: peer.core.id, files: [{ file: song, path: '/gone.flac' }] },
+  });
   await putBack({ api }, await readTrash({ api }));
   const imported = { params: { id: (await api('POST /api/imports', { body: { profile } })).id } };
   await fetch(`${peer.httpUrl}/api/imports/${imported.params.id}/files?name=Mix.m3u`, {

@@ -216,6 +216,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/uploads/:id/finish': ['member', DRY],
   'POST /api/uploads/:id/cancel': ['member', DRY],
   'POST /api/uploads/:id/undo': ['member', DRY],
+  'POST /api/files/delete': ['machine', DRY],
   'GET /api/uploads/:id': ['member', { params: { id: song + song } }],
   'POST /api/imports': ['member', by({})],
   'POST /api/imports/:id/files': ['member', DRY],

@@ -86,6 +86,10 @@ for (const [claim, actions] of [
     ['addComputer', 'addAlbum', 'uploadAlbum', 'undoUpload', 'putBack'],
   ],
   [
+    "a deleted file outlasts a crash of the house's only computer, and is liked again when it is put back",
+    ['addComputer', 'addAlbum', 'like', 'deleteFile', 'putBack'],
+  ],
+  [
     "a full cache keeps a failing disk's songs",
     ['addComputer', 'addComputer', 'addAlbum', 'addAlbum', 'failDisk', 'repair'],
   ],

@@ -36,7 +36,7 @@ export const TRASH_FAULTS: readonly Mutation[] = [
     name: 'undo-keeps-nothing',
     why: 'Undoing an upload removes its files without keeping them first.',
     patches: [
-      { file: 'peer/features/uploads/undone.js', find: 'await this.#files.keep(upload, files, signal);', replace: '' },
+      { file: 'peer/features/uploads/undone.js', find: 'await this.#files.keep(removal, files, signal);', replace: '' },
     ],
     trace: { file: 'uploads/undo', claim: 'the only files of an upload wait in the trash' },
   },

@@ -14,6 +14,7 @@ export const recovery = {
   leftOutOn: (date: string): string => `No longer shared since ${date}`,
   shareAgain: 'To bring this music back, share its folder again on the computer that has it',
   undoneOn: (date: string): string => `Upload undone ${date}`,
+  filesFrom: (count: number, computer: string): string => `${count === 1 ? 'File' : 'Files'} from ${computer}`,
   withoutCopy: (songs: number): string => `${number(songs)} not backed up`,
   noCopy: 'Not backed up',
   offline: 'The copy is on an offline computer',
@@ -43,6 +44,10 @@ export const recovery = {
     damaged: (computer) => `Some files in the trash on ${computer} are damaged, and weren’t put back. Check its disk.`,
     busy: (computer) => `${computer} is restoring other songs. Try again when it has finished.`,
     failed: (computer) => `${computer} couldn’t finish. Check its disk and try again.`,
+    changed: () => 'Nothing was deleted, because a file has changed or moved. Close this and try again in a moment.',
+    'cue-track': () => 'This file holds all tracks of a cue sheet, so it can’t be deleted here.',
+    link: () => 'Nothing was deleted, because a file is only a link. Delete the file that it points to instead.',
+    'in-backup': () => 'Nothing was deleted, because a file is part of a backup.',
   } satisfies Record<ObstacleReason, (computer: string) => string>,
   empty: 'Empty trash',
   search: 'Search the trash',
@@ -89,6 +94,20 @@ export const recovery = {
   },
   unverified: (files: number): string => `Files that couldn’t be checked for damage: ${number(files)}.`,
   others: (files: number): string => `And ${number(files)} more.`,
+};
+
+export const deleteFiles = {
+  more: 'Deleted files stay in the trash for 30 days, where you can put them back. Their space is freed when the trash is emptied.',
+  all: 'Select all',
+  action: (count: number): string => (count === 0 ? 'Delete' : `Delete ${files(count)}`),
+  deleting: 'Deleting…',
+  noneHere: 'There are no files to delete on this computer.',
+  elsewhere: (count: number, computer: string): string =>
+    `${files(count)} on ${computer}. To delete files there, open the app on that computer.`,
+  offline: (count: number, computer: string): string =>
+    `${files(count)} on ${computer}, which is offline. Switch it on to delete files there.`,
+  done: (count: number, left: number): string =>
+    `Moved ${files(count)} to the trash.${left > 0 ? ` Skipped ${files(left)} that changed.` : ''}`,
 };
 
 export const replacement = {

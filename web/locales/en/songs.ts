@@ -30,6 +30,7 @@ export const songMenu = {
   goToAlbum: 'Go to album',
   goToArtist: 'Go to artist',
   details: 'Details',
+  deleteFile: 'Delete file',
   download: 'Save file',
   correct: 'Edit info',
   loveNoMore: 'Remove from Liked Songs',

@@ -13,6 +13,7 @@ export const recovery: Texts['recovery'] = {
   leftOutOn: (date) => `Ya no se comparte desde el ${date}`,
   shareAgain: 'Para recuperar esta música, vuelve a compartir su carpeta en el ordenador que la tiene',
   undoneOn: (date) => `Subida deshecha el ${date}`,
+  filesFrom: (count, computer) => `${count === 1 ? 'Archivo' : 'Archivos'} de ${computer}`,
   withoutCopy: (songs) => `${number(songs)} sin respaldo`,
   noCopy: 'Sin respaldo',
   offline: 'La copia está en un ordenador sin conexión',
@@ -44,6 +45,11 @@ export const recovery: Texts['recovery'] = {
       `No se ha quitado nada, porque ${computer} no puede guardar los archivos en la papelera. Libera espacio y vuelve a intentarlo.`,
     damaged: (computer) =>
       `Algunos archivos de la papelera de ${computer} están dañados y no se han recuperado. Revisa su disco.`,
+    changed: () =>
+      'No se ha eliminado nada, porque un archivo ha cambiado o se ha movido. Cierra y vuelve a intentarlo.',
+    'cue-track': () => 'Este archivo contiene todas las pistas de una hoja CUE, así que no se puede eliminar aquí.',
+    link: () => 'No se ha eliminado nada, porque un archivo es solo un enlace. Elimina el archivo al que apunta.',
+    'in-backup': () => 'No se ha eliminado nada, porque un archivo forma parte de una copia de seguridad.',
     busy: (computer) => `${computer} está restaurando otras canciones. Vuelve a intentarlo cuando termine.`,
     failed: (computer) => `${computer} no ha podido terminar. Revisa su disco y vuelve a intentarlo.`,
   },
@@ -91,6 +97,20 @@ export const recovery: Texts['recovery'] = {
   },
   unverified: (files) => `Archivos que no se han podido verificar: ${number(files)}.`,
   others: (files) => `Y ${number(files)} más.`,
+};
+
+export const deleteFiles: Texts['deleteFiles'] = {
+  more: 'Los archivos eliminados se guardan 30 días en la papelera, donde puedes recuperarlos. El espacio se libera al vaciarla.',
+  all: 'Seleccionar todo',
+  action: (count) => (count === 0 ? 'Eliminar' : `Eliminar ${files(count)}`),
+  deleting: 'Eliminando…',
+  noneHere: 'No hay archivos que eliminar en este ordenador.',
+  elsewhere: (count, computer) =>
+    `${files(count)} en ${computer}. Para eliminar archivos allí, abre la app en ese ordenador.`,
+  offline: (count, computer) =>
+    `${files(count)} en ${computer}, que está sin conexión. Enciéndelo para eliminar archivos allí.`,
+  done: (count, left) =>
+    `Has movido ${files(count)} a la papelera.${left > 0 ? ` Se ha omitido lo que ha cambiado: ${files(left)}.` : ''}`,
 };
 
 export const replacement: Texts['replacement'] = {

@@ -30,6 +30,7 @@ export const songMenu: Texts['songMenu'] = {
   goToAlbum: 'Ir al álbum',
   goToArtist: 'Ir al artista',
   details: 'Detalles',
+  deleteFile: 'Eliminar archivo',
   download: 'Guardar archivo',
   correct: 'Editar información',
   loveNoMore: 'Ya no me gusta',

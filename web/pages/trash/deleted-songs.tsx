@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { DeletedSongJson, TrashJson } from '../../../lib/api/recovery.ts';
-import { readTrash } from '../../../lib/api/trash-client.ts';
+import { isKeptFile, readTrash } from '../../../lib/api/trash-client.ts';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { api } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
@@ -25,9 +25,30 @@ const TOPICS = ['catalog', 'cache', 'members'] as const;
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 
+/** Files that were deleted together share a row, apart from those in other folders or on other computers. */
+const placeOf = ({ deletedFile, deletedAtMs }: DeletedSongJson): unknown =>
+  deletedFile && [deletedFile.computer, deletedAtMs, folderOf(deletedFile.location)];
+const folderOf = (path: string | undefined): string | undefined => path?.replace(/[^\\/]*$/, '');
+
+function filesText(songs: Album): string | undefined {
+  const { deletedFile } = songs[0];
+  if (!deletedFile) return undefined;
+  const { computer, location } = deletedFile;
+  return [words.filesFrom(songs.length, computer), songs.length === 1 ? location : folderOf(location)]
+    .filter(Boolean)
+    .join(': ');
+}
+
 function byAlbum(songs: readonly DeletedSongJson[]): readonly Album[] {
   const albums = groupBy(songs, (song) =>
-    JSON.stringify([song.albumArtist, song.album || song.id, song.format, song.isUndoneUpload, song.isLeftOut]),
+    JSON.stringify([
+      song.albumArtist,
+      song.album || song.id,
+      song.format,
+      song.isUndoneUpload,
+      song.isLeftOut,
+      placeOf(song),
+    ]),
   );
   return [...albums.values()];
 }
@@ -51,6 +72,7 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
     removalText(first),
   ];
   const notes = [
+    filesText(songs),
     withoutCopy > 0 && (withoutCopy === songs.length ? words.noCopy : words.withoutCopy(withoutCopy)),
     songs.some(({ copy }) => copy === 'offline') && words.offline,
     songs.every(({ replaced }) => replaced) && words.replaced,
@@ -82,9 +104,9 @@ function RestoreElsewhere({
   readonly trash: TrashJson;
   readonly isSearch: boolean;
 }): VNode | null {
-  const songs = trash.songs.filter(({ copy, isUndoneUpload }) => copy !== 'none' && !isUndoneUpload);
+  const songs = trash.songs.filter((song) => song.copy !== 'none' && !isKeptFile(song));
   if (songs.length === 0) return null;
-  const isAll = !isSearch && trash.songs.every(({ isUndoneUpload }) => !isUndoneUpload);
+  const isAll = !isSearch && !trash.songs.some(isKeptFile);
   const ask = (): void =>
     askWhereToRestore(
       common.songs(isAll ? trash.withCopy : songs.length),

@@ -26,7 +26,9 @@ function heldConsequences(): string {
 export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = false } = {}): void {
   const lines = songs
     .slice(0, LISTED_MAX)
-    .map(({ title, artist, album }) => [title, artist, album].filter(Boolean).join(' · '));
+    .map(({ title, artist, album, deletedFile }) =>
+      [title, artist, album, deletedFile?.location].filter(Boolean).join(' · '),
+    );
   askToConfirm({
     title: isWholeTrash ? words.emptyTitle : words.deleteTitle,
     text: isWholeTrash && songs.length === 0 ? heldConsequences() : consequences(songs),

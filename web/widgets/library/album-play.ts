@@ -11,7 +11,7 @@ import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
 import { isLiked, toggleLike } from '../../state/library/marks.ts';
-import { addToPlaylist, addToQueue, correct, goToArtistItem, playNext } from '../song-list/song-menu.ts';
+import { addToPlaylist, addToQueue, correct, deleteItems, goToArtistItem, playNext } from '../song-list/song-menu.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
@@ -72,5 +72,6 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
     },
     { icon: 'list', text: words.addToPlaylist, worksOffline: true, act: () => addToPlaylist(tracks) },
     { icon: 'pen', text: words.correct, act: () => correct(tracks) },
+    ...deleteItems(tracks),
   ];
 }

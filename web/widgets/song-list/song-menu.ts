@@ -1,7 +1,7 @@
 // Actions for songs, in the menu of each song and of a selection.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { songsToQueue } from '../../../lib/playback/next.ts';
-import { isGuest } from '../../api/session.ts';
+import { isGuest, session } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
@@ -26,6 +26,7 @@ export const addToQueue = (songs: readonly SongJson[]): void => enqueue(songs, '
 const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
 const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));
 const details = lazyModule(() => import('../song-details/details-sheet.tsx'));
+const deleting = lazyModule(() => import('../trash/delete-sheet.tsx'));
 
 /** A small phone shows this many items without scrolling. */
 const ITEMS_MAX = 11;
@@ -46,6 +47,12 @@ export async function correct(songs: readonly SongJson[]): Promise<void> {
 function editItems(songs: readonly SongJson[]): MenuItem[] {
   if (isGuest.value || songs.length === 0 || songs.some(({ isStation }) => isStation)) return [];
   return [{ icon: 'pen', text: words.correct, key: 'E', act: () => correct(songs) }];
+}
+
+/** Deleting files needs the login that changes this computer's music folders. */
+export function deleteItems(songs: readonly SongJson[]): MenuItem[] {
+  const act = async (): Promise<void> => openSheet(await (await deleting()).deleteSheet(songs));
+  return session.value?.machine ? [{ icon: 'file', text: words.deleteFile, act }] : [];
 }
 
 function hideItems(songs: readonly SongJson[]): MenuItem[] {
@@ -93,11 +100,12 @@ export function songMenuOf(songs: readonly SongJson[], listItems: readonly MenuI
 
   items.push(...radioAndGoToItems(song), ...hideItems(songs));
   const copyLink = copyLinkItem(`/songs/${song.id}`);
+  const deletion = deleteItems(songs);
   // Details has Copy link too, so a full menu can do without it.
-  if (items.length < ITEMS_MAX - 1) items.push(copyLink);
+  if (items.length + deletion.length < ITEMS_MAX - 1) items.push(copyLink);
   const showDetails = async (): Promise<void> =>
     openSheet((await details()).songDetailsSheet(song, [...editItems(songs), copyLink]));
-  return [...items, { icon: 'info', text: words.details, act: showDetails }];
+  return [...items, { icon: 'info', text: words.details, act: showDetails }, ...deletion];
 }
 
 /** Does what a key of the menu says, for the songs that are chosen. */

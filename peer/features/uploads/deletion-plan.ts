@@ -1,0 +1,85 @@
+// Checks the files that a person has chosen with Delete file, and describes them for the trash.
+import { dirname } from 'node:path';
+import type { ChosenFile } from '../../../lib/api/uploads.ts';
+import { randomId, type SongId } from '../../../lib/ids.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { ctimeChange, looksUntouched } from '../../../storage/files/file-times.ts';
+import { hashOfFile } from '../../../storage/files/read-hashes.ts';
+import { isOriginal, isReadError, type Original } from '../../../storage/files/verify-original.ts';
+import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
+import { Obstacle } from '../../recovery/outcome.ts';
+import { checkWritable } from '../../recovery/writable-folder.ts';
+import type { UploadContext } from './context.ts';
+import { statsOf } from './disk.ts';
+import type { FileDeletion, TrashFile } from './records.ts';
+
+type Music = UploadContext['music'];
+
+/** Checks that these files belong in music folders that are present and writable.
+ *  @throws Obstacle, and the system's errors */
+export async function checkFoldersOf(paths: readonly string[], music: Music): Promise<void> {
+  const roots = await music.presentRoots();
+  const unreadable = music.unreadableFolders() ?? [];
+  for (const [folder, path] of new Map(paths.map((path) => [dirname(path), path]))) {
+    const root = roots.find((each) => isBelow(path, each));
+    if (root === undefined || unreadable.some((each) => isBelow(path, each))) throw new Obstacle('folder-missing');
+    await checkWritable(folder, { root });
+  }
+}
+
+/** Only a path at which the scanner knows that very file is accepted, so a request can't name anything else. */
+async function scannedFileOf({ file: id, path }: ChosenFile, music: Music): Promise<Original> {
+  const file = await music.files.get(path);
+  if (!isOriginal(file) || file.description.file !== id) throw new Obstacle('changed');
+  if (file.cue?.tracks.length) throw new Obstacle('cue-track');
+  if (music.foldersInBackups.stillHas(file.path, { isLeftOut: true })) throw new Obstacle('in-backup');
+  return file;
+}
+
+/** Hashes the file as it is now, because a damaged one doesn't have the bytes that the scanner knows. */
+async function describe(file: Original): Promise<TrashFile> {
+  const { path, description } = file;
+  const stats = await statsOf(pathOnDisk(path));
+  // Deleting a link would free no space, and Put back would turn it into a second file.
+  if (stats?.isSymbolicLink()) throw new Obstacle('link');
+  if (!stats?.isFile() || !looksUntouched(file, { sizeBytes: stats.size, mtimeMs: stats.mtimeMs }))
+    throw new Obstacle('changed');
+  if (file.ctimeMs > 0 && ctimeChange(file, stats) > 0) throw new Obstacle('changed');
+
+  const sha256 = await hashOfFile(pathOnDisk(path)).catch((error: unknown) => {
+    throw isReadError(error) ? new Obstacle('failed') : error;
+  });
+
+  const { title, artist, album, albumArtist } = description.tags;
+  return {
+    json: { storedAs: path, title, artist },
+    audio: { song: description.song, file: description.file, album, albumArtist, tracks: 1 },
+    trashId: randomId<SongId>(),
+    sha256,
+    bytes: stats.size,
+    changedMs: Math.round(stats.mtimeMs),
+  };
+}
+
+/** @throws Obstacle if any of the files can't be deleted, and the system's errors */
+export async function planDeletion(chosen: readonly ChosenFile[], music: Music): Promise<FileDeletion> {
+  const files = new Map<string, Original>();
+  for (const each of chosen) {
+    const file = await scannedFileOf(each, music);
+    files.set(file.path, file);
+  }
+  await checkFoldersOf([...files.keys()], music);
+
+  const results: TrashFile[] = [];
+  for (const file of files.values()) results.push(await describe(file));
+  return { id: randomId<SongId>(), isDeletion: true, results };
+}
+
+/** Whether the file is still at its path as it was planned. Its size and time are read last, so that they reveal a
+ *  program that wrote to it while it was being hashed. */
+export async function isAsPlanned(path: string, { sha256, bytes, changedMs }: TrashFile): Promise<boolean> {
+  const onDisk = pathOnDisk(path);
+  if (!(await statsOf(onDisk))?.isFile() || (await hashOfFile(onDisk)) !== sha256) return false;
+  const stats = await statsOf(onDisk);
+  return stats !== undefined && stats.size === bytes && Math.round(stats.mtimeMs) === changedMs;
+}

@@ -18,6 +18,7 @@ import { showToast } from '../../components/toast.tsx';
 import { date } from '../../locales/format.ts';
 import { goPrivate, invitations, people as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { libraries } from '../../state/library/libraries.ts';
 import { refreshProfiles } from '../../state/profiles.ts';
 import { useUsers } from '../../state/users.ts';
 import { openInvite } from '../../widgets/accounts/invite-sheet.tsx';
@@ -29,6 +30,8 @@ import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AppList } from '../../widgets/accounts/app-list.tsx';
 import { rankOf } from '../../widgets/accounts/me.tsx';
+import { limitText } from '../../widgets/library/library-name.ts';
+import { LibraryLimitSheet } from './library-limit.tsx';
 
 interface RowProps {
   readonly name: string;
@@ -91,6 +94,8 @@ function menuOf(user: UserJson, { isManager }: { readonly isManager: boolean }):
   if (!isManager) return items;
   const text = user.explicitLocked ? words.allowExplicit : words.blockExplicit;
   if (user.rank !== 'owner') items.push({ icon: 'warn', text, act: () => toggleExplicit(user) });
+  if (user.rank !== 'owner' && (user.libraries || libraries.value.length > 1))
+    items.push({ icon: 'filter', text: words.limitLibraries, act: () => openSheet(<LibraryLimitSheet user={user} />) });
   return [...items, { icon: 'close', text: words.remove(user.name), act: () => askToRemove(user) }];
 }
 
@@ -215,6 +220,7 @@ function PrivateHouse(): VNode | null {
         {all.map((user) => (
           <Row key={user.id} name={user.name} menu={user === me ? [] : menuOf(user, { isManager })}>
             {rankOf(user)} {user === me && words.thatsYou} {user.wanted !== undefined && words.wanted(user.wanted)}
+            {user.libraries && ` · ${limitText(user.libraries)}`}
           </Row>
         ))}
         {isOwner && locked.map(({ id, name }) => <LockedOut key={id} id={id} name={name} />)}

@@ -13,6 +13,7 @@ import type { Topic } from '../../api/live.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
+import { inLibrary } from '../../state/library/chosen-library.ts';
 
 export interface Choice {
   /** Words that names have to contain. */
@@ -69,10 +70,12 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
   only: Choice['only'],
 ): Chosen<T> {
   const isLovedOnly = only === 'loved';
+  const isDownloadedOnly = useDownloadedOnly();
+  const narrowed = isDownloadedOnly ? query : inLibrary(query);
   // Both routes support paging, but the compiler can't see that while the route is generic.
   const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset' | 'letters'>) =>
     ({
-      query: { ...query, respell: query.q ? true : undefined, computer: chosenComputer.value, ...page },
+      query: { ...narrowed, respell: query.q ? true : undefined, computer: chosenComputer.value, ...page },
     }) as Input<Name> & RequestOptions;
   const areBooks = query.books === 'only';
   const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
@@ -89,7 +92,7 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
   const lettersInput = hasLetters ? inputOf({ limit: 1, letters: true }) : null;
   const { value, error } = useQuery(name, isWhole ? wholeInput : lettersInput, topics).value;
 
-  const downloads = useDownloadedOnly() ? downloaded.value : undefined;
+  const downloads = isDownloadedOnly ? downloaded.value : undefined;
   const [stored, setStored] = useState<Output<Name> | null>();
   useEffect(() => {
     if (downloads) askDownloads(name, wholeInput).then((answer) => setStored(answer ?? null), console.warn);

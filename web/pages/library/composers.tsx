@@ -13,13 +13,14 @@ import { NoMatches } from '../../components/no-matches.tsx';
 import { artistPage, browse as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { type LoadSongs, playAll } from '../../state/library/paged-songs.ts';
+import { inLibrary } from '../../state/library/chosen-library.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { PagedSongList } from '../../widgets/song-list/paged-song-list.tsx';
 import { useChoice } from './choice.ts';
 
 export function Composers(): VNode {
   const [{ q }, choose] = useChoice();
-  const query = { q };
+  const query = inLibrary({ q });
   const pages = usePages(urlOf('GET /api/composers', { query }), async (offset, limit) => {
     const { total, composers } = await api('GET /api/composers', { query: { ...query, offset, limit } });
     return { total, items: composers };
@@ -55,7 +56,7 @@ export function Composers(): VNode {
 
 export function Composer(): VNode {
   const { id = '' } = useRoute().params;
-  const input = { params: { id }, query: { limit: 1 } };
+  const input = { params: { id }, query: inLibrary({ limit: 1 }) };
   const { value, error } = useQuery('GET /api/composers/:id', input).value;
   if (error && (!value || isNotFound(error))) {
     const texts = { title: words.composerGone, text: artistPage.goneMore, others: words.composers };

@@ -20,6 +20,7 @@ import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words, search } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
+import { inLibrary } from '../../state/library/chosen-library.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './genre.css';
@@ -38,7 +39,7 @@ const NEXT = 8;
 function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
   const from = (first: number) =>
-    api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset: first } });
+    api('GET /api/genres/:id/songs', { params: { id }, query: inLibrary({ limit: SONGS, offset: first }) });
   // The answer may come from the downloads, which have fewer songs.
   const coming = from(offset).then((tracks) => (tracks.songs.length === 0 && offset > 0 ? from(0) : tracks));
   return playWhenLoaded(coming.then((tracks) => inRandomOrder(tracks.songs, source)));
@@ -72,7 +73,7 @@ const Decades = ({ decades, chosen, onChoose }: DecadesProps) => (
 
 /** Genres that share most albums with this one. */
 function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
-  const known = useQuery('GET /api/genres', { query: { limit: ALL } }, []).value.value?.genres ?? [];
+  const known = useQuery('GET /api/genres', { query: inLibrary({ limit: ALL }) }, []).value.value?.genres ?? [];
   const shared = new Map<string, number>();
   for (const { genres } of albums) for (const other of genres) shared.set(other, (shared.get(other) ?? 0) + 1);
   shared.delete(name);
@@ -97,8 +98,10 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
 
 function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly source: Source }) {
   const songs =
-    useQuery('GET /api/genres/:id/songs', { params: { id: genre.id }, query: { limit: SHOWN_SONGS, offset: 0 } }).value
-      .value?.songs ?? [];
+    useQuery('GET /api/genres/:id/songs', {
+      params: { id: genre.id },
+      query: inLibrary({ limit: SHOWN_SONGS, offset: 0 }),
+    }).value.value?.songs ?? [];
   return (
     <section>
       <h2>{common.songsPage}</h2>
@@ -133,7 +136,10 @@ const Waiting = () => (
 export function Genre() {
   const { id = '' } = useRoute().params;
   const { query, route } = useLocation();
-  const { value: page, error } = useQuery('GET /api/genres/:id', { params: { id }, query: { limit: ALL } }).value;
+  const { value: page, error } = useQuery('GET /api/genres/:id', {
+    params: { id },
+    query: inLibrary({ limit: ALL }),
+  }).value;
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
   if (page === undefined) return <Waiting />;

@@ -9,6 +9,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
+import { inLibrary } from '../../state/library/chosen-library.ts';
 
 type SongsQuery = QueryOf<'GET /api/songs'>;
 export type Order = NonNullable<SongsQuery['order']>;
@@ -25,7 +26,7 @@ export const order = computed(() => ({
 }));
 export const only = signal<Only | null>(null);
 export const isDownloadedOnly = signal(false);
-/** The list also shows all results of a search, which covers every computer. */
+/** The list also shows all results of a search, which covers every computer and library. */
 export const isSearch = signal(false);
 export const computer = computed(() => (isSearch.value ? undefined : chosenComputer.value));
 /** Length of all songs in the list. */
@@ -38,6 +39,7 @@ export const query = computed((): SongsQuery => ({
   only: only.value ?? undefined,
   profile: profile.value,
   computer: computer.value,
+  ...(!isSearch.value && inLibrary({})),
 }));
 
 const NO_SONGS = { total: 0, durationMs: 0, version: 0, songs: [] };

@@ -7,6 +7,7 @@ import { currentOf } from './queue.ts';
 import { hasDownloads, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { latestChoice, playEndless, playSongs, toggle } from './player.ts';
 import { player as words } from '../../locales/texts.ts';
+import { chosenLibrary, inLibrary } from '../library/chosen-library.ts';
 
 export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0 || hasDownloads();
 
@@ -14,7 +15,10 @@ export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0 ||
 const PATIENCE_MS = 800;
 
 export function shuffleLibrary(): void {
-  const source = { name: words.allSongs, href: '/songs', isLibrary: true };
+  const chosen = chosenLibrary.value;
+  const name = chosen?.kind === 'named' ? chosen.name : words.allSongs;
+  const source = inLibrary({ name, href: '/songs', isLibrary: true });
+
   // One download is enough to start with. A computer adds the other songs, or local-queue.ts does while offline.
   const first = shuffledDownloads().slice(0, 1);
   const playDownload = (): void => playSongs(first, { source, isShuffled: false });

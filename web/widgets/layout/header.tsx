@@ -22,11 +22,14 @@ import {
 import { downloaded } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { chosenLibrary, inLibrary } from '../../state/library/chosen-library.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
 const loadBrowse = lazyModule(() => import('../library/browse-button.tsx'));
 const BrowseButton = lazy(() => loadBrowse().then((module) => module.BrowseButton));
+const loadChoice = lazyModule(() => import('../library/library-choice.tsx'));
+const LibraryChoice = lazy(() => loadChoice().then((module) => module.LibraryChoice));
 
 export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;
 
@@ -35,8 +38,8 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   useLayoutEffect(() => rememberLibraryPage(path), [path]);
   const wishlist = useWishlist(isGuest.value ? null : { limit: 1 }).value;
   const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
-  const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value?.albums ?? [];
-  const hasBooks = path === '/books' || firstBook.length > 0;
+  const firstBook = useQuery('GET /api/albums', { query: inLibrary({ books: 'only', limit: 1 }) }).value.value;
+  const hasBooks = path === '/books' || Boolean(firstBook?.albums.length);
   const hasDownloads = isDownloadedOnly || downloaded.value.pages.size > 0;
   const keepsFilter = isDownloadedOnly && path !== ALL_DOWNLOADS;
 
@@ -71,6 +74,7 @@ export function Header(): VNode {
           <AccountButton />
         </span>
       </header>
+      <ErrorBoundary>{chosenLibrary.value && <LibraryChoice />}</ErrorBoundary>
     </>
   );
 }

@@ -1,0 +1,94 @@
+// Choosing a library, an owner's limit, and the libraries to set again.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { ALL_SONGS, writeLibraries } from '../../fixtures/music/libraries.ts';
+import { backupOf, computer } from '../../fixtures/backups/backups.ts';
+import { quickly } from '../../fixtures/command.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { makePrivate } from './login.ts';
+
+const NAMES = ['Basalt', 'Bedtime Tales', 'Ducklings', 'Granite', 'The Long Walk'];
+const ROCK = ['Basalt', 'Granite'];
+const KIDS = ['Bedtime Tales', 'Ducklings'];
+
+const choiceOn = (page: Page) => page.getByRole('combobox', { name: 'Library to show' });
+
+/** Waits until the page names exactly these albums. */
+const albumsOn = (page: Page, wanted: readonly string[]) =>
+  eventually(async () => {
+    const text = await page.locator('main').innerText();
+    return NAMES.filter((name) => text.includes(name));
+  }, wanted);
+
+appTest('a library is one choice away, and the choice follows removals and limits', async (t, watch) => {
+  const where = await home(t);
+  await writeLibraries(where.music);
+  const peer = await settledPeer(t, where);
+  await makePrivate(peer);
+  await eventually(async () => (await songsOf(peer)).length, ALL_SONGS);
+  const setKids = (name: string | null) => peer.core.marks.setLibrary(join(where.music, 'Children'), name);
+
+  const page = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Nora', password: PASSWORD });
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await page.goto(`${peer.httpUrl}/albums`);
+  t.strictSame(...(await albumsOn(page, ['Basalt', 'Ducklings', 'Granite'])));
+  t.strictSame([await choiceOn(page).count(), urls.filter((url) => url.includes('library='))], [0, []]);
+
+  await setKids('Kids');
+  t.strictSame(...(await albumsOn(page, ROCK)));
+  await choiceOn(page).selectOption('Kids');
+  t.strictSame(...(await albumsOn(page, KIDS)));
+  for (const path of ['/', '/artists', '/songs']) {
+    await page.goto(peer.httpUrl + path);
+    t.strictSame(...(await albumsOn(page, KIDS)), path);
+  }
+  const shuffled = page.waitForRequest((request) => request.postData()?.includes('"isLibrary":true') ?? false);
+  await page
+    .locator('main')
+    .getByRole('button', { name: /Shuffle/ })
+    .click();
+  t.match((await shuffled).postData(), `"library":${await choiceOn(page).inputValue()}`);
+  await page.goto(`${peer.httpUrl}/books`);
+  t.strictSame(...(await albumsOn(page, ['The Long Walk'])));
+
+  const guest = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Gast', password: PASSWORD });
+  t.strictSame(...(await albumsOn(guest, ROCK)));
+  await page.locator('.side-house').click();
+  await page.getByRole('button', { name: /^More.*: Gast/ }).click();
+  await page.getByRole('menuitem', { name: 'Limit to libraries' }).click();
+  await page.getByText('It is a filter, not a lock').waitFor();
+  await page.getByRole('switch', { name: 'Show all libraries' }).click();
+  await page.getByRole('switch', { name: 'Kids' }).click();
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByText('Limited to Kids').waitFor();
+  t.strictSame(...(await albumsOn(guest, KIDS)));
+  await guest.locator('.shelves').getByRole('link', { name: 'Books' }).waitFor({ state: 'detached' });
+
+  await page.goto(`${peer.httpUrl}/albums`);
+  await choiceOn(page).waitFor();
+  await setKids(null);
+  t.strictSame(...(await albumsOn(page, ['Basalt', 'Ducklings', 'Granite'])));
+  t.equal(await choiceOn(page).count(), 0);
+});
+
+appTest('House names a restored library until the notice is dismissed', async (t, watch) => {
+  const old = computer(t);
+  await old.people.libraryNames.setOwn(['Christmas']);
+  const file = join(t.testdir(), 'backup.jsonl.gz');
+  await writeFile(file, await backupOf(old));
+
+  const where = await home(t);
+  await writeLibraries(where.music);
+  const peer = await settledPeer(t, where);
+  const page = await watch.visit(`${peer.httpUrl}/house`, { name: 'Nora' });
+  t.match(await quickly('restore', '--backup', file, '--yes', '--data', where.data), { code: 0 });
+  const notice = page.locator('.attention li', { hasText: 'the library Christmas' });
+  await notice.getByRole('button', { name: 'Dismiss' }).click();
+  await notice.waitFor({ state: 'detached' });
+});

@@ -58,16 +58,33 @@ export function foreignLogs(rows: readonly Row[], origins: number): ForeignLog[]
   return Array.from({ length: origins }, (_, i) => {
     const origin = contentId<PeerId>(`origin/${i}`);
     const epoch = contentId(`epoch/${i}`).slice(0, 16) as EpochId;
-    return { origin, epoch, operations: rows.slice(i * share, (i + 1) * share).map((row, j) => operationOf(row, { origin, epoch, seq: j + 1 })) };
+    return {
+      origin,
+      epoch,
+      operations: rows
+        .slice(i * share, (i + 1) * share)
+        .map((row, j) => operationOf(row, { origin, epoch, seq: j + 1 })),
+    };
   });
 }
 
 /** Puts them into the database of a peer that does not run, as members of the open network of this name. */
-export async function writeForeignLogs(dataFolder: string, { network, id, logs }: { readonly network: string; readonly id: NetworkId; readonly logs: Iterable<ForeignLog> }): Promise<void> {
+export async function writeForeignLogs(
+  dataFolder: string,
+  { network, id, logs }: { readonly network: string; readonly id: NetworkId; readonly logs: Iterable<ForeignLog> },
+): Promise<void> {
   const database = await openDatabase(dataFolder);
   const store = new OperationStore(database, hex(networkHash(openNetwork(network))));
-  await store.load();
-  await store.commit({ puts: [], superseded: [], heads: [], digest: new Uint8Array(DIGEST_BYTES), lamport: 0, network: id });
+  const isNew = (await store.load()).digest === null;
+  if (isNew)
+    await store.commit({
+      puts: [],
+      superseded: [],
+      heads: [],
+      digest: new Uint8Array(DIGEST_BYTES),
+      lamport: 0,
+      network: id,
+    });
   const replica = await Replica.open(replicaOptions(contentId<PeerId>('writer'), store));
   for (const { origin, epoch, operations } of logs) {
     for (let i = 0; i < operations.length; i += OPERATIONS_PER_DELTA) {

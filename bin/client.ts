@@ -18,7 +18,7 @@ import {
   prepare,
   type RouteName,
 } from '../lib/api/request.ts';
-import type { SearchJson } from '../lib/api/search.ts';
+import type { FoundNamesJson, SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { isUnknownRequest } from '../lib/api/unknown-request.ts';
@@ -164,17 +164,19 @@ export class Client {
   song = (id: string): Promise<SongJson> => this.api('GET /api/songs/:id', { params: { id } });
 
   /** Songs in order, page by page, at most `limit`; and how many match in all, when that is known. */
-  async search(words: string, limit: number): Promise<SearchJson> {
+  async search(words: string, limit: number): Promise<SearchJson & FoundNamesJson> {
     const songs: SongJson[] = [];
+    let first: FoundNamesJson | undefined;
     let total: number | null = null;
     while (songs.length < limit) {
       const asked = Math.min(PAGE_SONGS, limit - songs.length);
       const page = await this.api('GET /api/search', { query: { q: words, limit: asked, offset: songs.length } });
       songs.push(...page.songs);
       total = page.total;
+      first ??= page;
       if (page.songs.length < asked) break;
     }
-    return { total, songs };
+    return { ...first, total, songs };
   }
 
   /** The whole event log, in order. */

@@ -21,6 +21,7 @@ const all = [
   'sound',
   'loudness',
   'library/computer-filter',
+  'library/folders',
   'library/merges',
   'library/store-titles',
   'web-app',

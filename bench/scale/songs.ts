@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { contentId, type EpochId, type NetworkId, type PeerId } from '../../lib/ids.ts';
+import { contentId, type EpochId, type FileId, type NetworkId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import type { Tags } from '../../lib/music/song.ts';
 import { CATALOG, readTable } from '../catalog-rows.ts';
@@ -45,6 +45,13 @@ export function songAt(index: number): ScaleSong {
 export function searchWords(index: number): string {
   const { title, artist, album } = songAt((index * 7_919) % rows.length).tags;
   return ([title, artist, album][index % 3] || title).split(' ').slice(0, 2).join(' ');
+}
+
+/** The ids of the song that `songAt` describes. */
+export function idsAt(index: number): { readonly song: SongId; readonly file: FileId } {
+  const first = index - (index % SONGS_PER_ORIGIN);
+  const name = `${contentId(`origin/${first}`)}/${index - first + 1}`;
+  return { song: contentId(`song/${name}`), file: contentId(`file/${name}`) };
 }
 
 function* logsOf(songs: number): Generator<ForeignLog> {

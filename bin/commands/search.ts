@@ -5,6 +5,7 @@ import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { onlineMachineCounts } from '../output/availability.ts';
+import { folderTable } from '../output/library.ts';
 import { fileLines, type LocatedSong } from '../output/song-files.ts';
 import { lookOf, songTable } from '../output/table.ts';
 import { wholeNumber } from '../options/whole-number.ts';
@@ -30,7 +31,9 @@ export async function search(
 
   const asked = words.join(' ');
   await scanFirst(client, asked, { wholeAlbum: false });
-  const { total, songs } = await client.search(asked, most);
+  const { folders, byFileName = [], ...byTags } = await client.search(asked, most);
+  const songs = [...byTags.songs, ...byFileName].slice(0, most);
+  const total = byTags.total === null ? null : byTags.total + byFileName.length;
   const located = files ? await withOriginals(client, songs) : undefined;
 
   if (json) {
@@ -42,7 +45,12 @@ export async function search(
   const computers = located ? await client.api('GET /api/computers') : [];
   const notes = located?.map((song) => fileLines(song, computers));
   const hint = songs.length === 0 ? await emptyLibraryHint(client) : '';
-  process.stdout.write(`${songTable(songs, { ...lookOf(process.stdout), total, machines, notes })}${hint}\n`);
+  const look = lookOf(process.stdout);
+  const tables = [
+    ...(songs.length > 0 || !folders ? [songTable(songs, { ...look, total, machines, notes })] : []),
+    ...(folders ? [folderTable(folders, look)] : []),
+  ];
+  process.stdout.write(`${tables.join('\n\n')}${hint}\n`);
   if (songs.length > 0) await noteIfIncomplete(client);
 }
 

@@ -1,4 +1,5 @@
 // Formats albums, artists and genres for the terminal.
+import type { FoundNamesJson } from '../../lib/api/search.ts';
 import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -35,6 +36,18 @@ export function artistTable({ items, total }: Listed<Lists['artists']>, look: Lo
   ];
   const rows = items.map(({ name, albums, songs }) => [name, albums.toLocaleString('en'), songs.toLocaleString('en')]);
   return [...table(columns, rows, look), ...moreLine(total - items.length, 'artist', look.colors)].join('\n');
+}
+
+export function folderTable(folders: NonNullable<FoundNamesJson['folders']>, look: Look): string {
+  const columns: Column[] = [
+    { name: 'FOLDER', share: 1, paint: look.colors.bold },
+    { name: 'SONGS', ...number },
+  ];
+  const rows = folders.map((folder) => [
+    [...folder.parents, folder].map(({ name }) => name).join('/'),
+    folder.songs.toLocaleString('en'),
+  ]);
+  return table(columns, rows, look).join('\n');
 }
 
 export function genreTable({ items, total }: Listed<Lists['genres']>, look: Look): string {

@@ -6,6 +6,7 @@ import { PlaylistsSchema } from './playlists.ts';
 import type { Routes } from './route.ts';
 import { array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
+import { folderParents, FolderSchema } from './tree.ts';
 
 const SearchSchema = object({
   total: { ...nullable(count), description: 'Number of matching songs; null if unknown' },
@@ -13,11 +14,28 @@ const SearchSchema = object({
 });
 export type SearchJson = Infer<typeof SearchSchema>;
 
+const foundNames = {
+  folders: array(extend(FolderSchema, { parents: folderParents }), {
+    description: 'On the first page: up to `limit` shown folders with these words. Absent if there are none.',
+  }),
+  byFileName: array(SongSchema, {
+    description: 'Likewise, further songs that only match with the name of a shown file. `total` leaves them out.',
+  }),
+};
+const FoundNamesSchema = object({}, foundNames);
+export type FoundNamesJson = Infer<typeof FoundNamesSchema>;
+
 /** A search for songs, with albums, artists, genres and playlists where they were asked for. */
 const GroupedSearchSchema = extend(
   SearchSchema,
   {},
-  { albums: array(AlbumSchema), artists: array(ArtistSchema), genres: array(GenreSchema), playlists: PlaylistsSchema },
+  {
+    albums: array(AlbumSchema),
+    artists: array(ArtistSchema),
+    genres: array(GenreSchema),
+    playlists: PlaylistsSchema,
+    ...foundNames,
+  },
 );
 
 export const searchRoutes = {

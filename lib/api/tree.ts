@@ -1,6 +1,6 @@
 // The tree of the folders that computers show. The music folders themselves are in computer.ts.
 import { HTTP_PAGE_SONGS_MAX } from '../limits.ts';
-import { count, id, text } from './fields.ts';
+import { count, id, libraryId, text } from './fields.ts';
 import { TrackSchema, TracksSchema } from './library.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
@@ -31,6 +31,7 @@ export type FolderPageJson = Infer<typeof FolderPageSchema>;
 
 const folderAndPage = {
   folder: { ...folderId, description: 'Default: the top folder, which is empty until a music folder is shown' },
+  library: libraryId,
   limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX, description: 'Default: 50' }),
   offset: { ...count, description: 'Default: 0' },
 };

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import type { Core } from '../../core/core.ts';
+import { searchNames } from '../../library/folders/search-results.ts';
 import type { LibraryScope } from '../../library/libraries.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { librariesFor, viewerOf } from '../auth/viewers.ts';
@@ -46,6 +47,9 @@ export const searchHandlers: Handlers<typeof searchRoutes> = {
 
     const libraries = await librariesFor(call);
     const songs = await core.songs.search(words, { limit, offset, libraries });
-    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words, libraries)) } : songs;
+    const names =
+      offset === 0 && words !== '' && (await searchNames(await core.session(), { words, limit, libraries }));
+    const found = { ...songs, ...names };
+    return groups ? { ...found, ...(await groupsOf(core, await viewerOf(call), words, libraries)) } : found;
   },
 };

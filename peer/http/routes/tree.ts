@@ -2,15 +2,19 @@
 import type { treeRoutes } from '../../../lib/api/tree.ts';
 import type { Directory } from '../../library/folders/directories.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
-import type { Caller } from '../auth/viewers.ts';
-import type { Handlers } from '../route.ts';
+import { type Caller, librariesFor } from '../auth/viewers.ts';
+import type { Handlers, InputOf } from '../route.ts';
 import { found } from '../shared.ts';
 
 const LIMIT_DEFAULT = 50;
 
-async function open({ core }: Caller, id: string | undefined): Promise<{ view: FolderView; directory: Directory }> {
-  const view = await (await core.session()).folderTree.view();
-  return { view, directory: found(id === undefined ? view.top : (view.find(id) ?? null), 'folder') };
+async function open(
+  call: Caller & { readonly query: InputOf<'GET /api/tree', 'query'> },
+): Promise<{ view: FolderView; directory: Directory }> {
+  const { folder, library } = call.query;
+  const { folderTree } = await call.core.session();
+  const view = await folderTree.view(await librariesFor(call, { library }));
+  return { view, directory: found(folder === undefined ? view.top : (view.find(folder) ?? null), 'folder') };
 }
 
 /** Moves `count` random rows to the front, and returns them. */
@@ -24,9 +28,9 @@ function draw(rows: number[], count: number): number[] {
 
 export const treeHandlers: Handlers<typeof treeRoutes> = {
   'GET /api/tree': async (call) => {
-    const { folder, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
+    const { limit = LIMIT_DEFAULT, offset = 0 } = call.query;
     const { library } = await call.core.session();
-    const { view, directory } = await open(call, folder);
+    const { view, directory } = await open(call);
 
     const folders = view.foldersIn(directory);
     const rows = view.rowsIn(directory);
@@ -44,9 +48,9 @@ export const treeHandlers: Handlers<typeof treeRoutes> = {
   },
 
   'GET /api/tree/songs': async (call) => {
-    const { folder, shuffle, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
+    const { shuffle, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
     const { library } = await call.core.session();
-    const { view, directory } = await open(call, folder);
+    const { view, directory } = await open(call);
 
     const rows = view.rowsBelow(directory);
     const shownRows = shuffle ? draw(rows, limit) : rows.slice(offset, offset + limit);

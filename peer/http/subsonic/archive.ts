@@ -1,4 +1,4 @@
-// Sends an album or playlist as a ZIP archive of the original files. The archive is written while it is being sent, one
+// Sends an album, playlist or folder as a ZIP archive of the original files. It is written while it is being sent, one
 // song at a time, and isn't compressed because audio hardly shrinks.
 import { extname } from 'node:path';
 import { Readable } from 'node:stream';

@@ -17,7 +17,9 @@ import { librariesIn } from './music-folders.ts';
 import { artistShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
-import { headingOf } from '../../../lib/music/collation.ts';
+import { compareSortTexts, headingOf } from '../../../lib/music/collation.ts';
+import { sortText } from '../../../lib/music/names.ts';
+import type { Subfolder } from './folders.ts';
 
 /** A few milliseconds of work. */
 const WRITTEN_PER_STEP = 256;
@@ -148,8 +150,19 @@ const SYNTAXES = {
   },
 } as const;
 
+/** For `getIndexes`: the top shown folders, and the only artists to list beside them. */
+export interface ShownIndex {
+  readonly folders: readonly Subfolder[];
+  readonly artists: ReadonlySet<string>;
+}
+
 /** The bytes of the field `index`: artists under their first letters. @param imageBase see `artistImageBase` */
-export async function artistIndex(call: Call, kind: keyof typeof SYNTAXES, imageBase: string): Promise<Buffer[]> {
+export async function artistIndex(
+  call: Call,
+  kind: keyof typeof SYNTAXES,
+  imageBase: string,
+  shown?: ShownIndex,
+): Promise<Buffer[]> {
   const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
 
@@ -178,6 +191,7 @@ export async function artistIndex(call: Call, kind: keyof typeof SYNTAXES, image
       let at = start;
       for (let written = 0; at < end && written < WRITTEN_PER_STEP; at++) {
         const artist = artists[at] as Artist;
+        if (shown && !shown.artists.has(artist.id)) continue;
         if (marked.has(artist.row)) {
           addPersonal(toArtistJson(artist, library));
           written += 1;
@@ -196,10 +210,20 @@ export async function artistIndex(call: Call, kind: keyof typeof SYNTAXES, image
     for (let at = addSome(0); at < artists.length; at = addSome(at)) yield;
   }
 
-  await inTurns(addAll(selectArtists(library, { libraries, albumArtists: libraries !== undefined })));
-  addPersonal(unknownArtistIn(library, libraries));
+  function* addFolders(folders: readonly Subfolder[]): Steps<void> {
+    for (const [i, folder] of folders.entries()) {
+      runsOf(headingOf(sortText(folder.name))).push(runOf(entry(folder)));
+      if ((i + 1) % WRITTEN_PER_STEP === 0) yield;
+    }
+  }
 
-  const parts = [...letters].flatMap(([letter, runs], i) => {
+  if (shown) await inTurns(addFolders(shown.folders));
+  await inTurns(addAll(selectArtists(library, { libraries, albumArtists: libraries !== undefined })));
+  if (shown?.artists.has(NO_ARTIST) ?? true) addPersonal(unknownArtistIn(library, libraries));
+
+  // Artists arrive in order, but folders may have started letters that come later.
+  const inOrder = shown ? [...letters].sort(([a], [b]) => compareSortTexts(a, b)) : [...letters];
+  const parts = inOrder.flatMap(([letter, runs], i) => {
     const [open, close] = aroundLetter(letter);
     const entries = runs.map(({ page, start, end }, k) => page.subarray(start + (k === 0 ? separator.length : 0), end));
     return [Buffer.from(i === 0 ? open : separator + open), ...entries, Buffer.from(close)];

@@ -7,14 +7,16 @@ import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
+import type { LibraryScope } from '../../library/libraries.ts';
 import { artistImageBase } from './artist-images.ts';
-import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
+import { artistIndex, hasAlbums, type ShownIndex, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
+import { childrenOf, isFolderId, openNamedTop, openTop, ownSongsOf, shownDirectory, subfoldersOf } from './folders.ts';
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
-import { allowedLibraries, FOLDER } from './music-folders.ts';
+import { allowedLibraries, FOLDER, musicFolders } from './music-folders.ts';
 import { Written } from './format/written.ts';
 import { rankedSongs } from '../routes/library.ts';
 
@@ -28,26 +30,34 @@ export const found = <T>(value: T | null | undefined, what: string): T => {
   return value;
 };
 
-async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
+async function artistsOfAlbums(call: Call, libraries: LibraryScope | undefined): Promise<ArtistJson[]> {
   const { library, catalog } = await call.peer.session();
-  const libraries = await allowedLibraries(call);
   const { artists } = await library.artists('', { ...ALL, libraries });
   return [...artists, unknownArtistIn(await catalog.library(), libraries)].filter(hasAlbums);
 }
 
-const indexFor = async (call: Call): Promise<Written> =>
-  new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json', await artistImageBase(call)));
+const indexFor = async (call: Call, shown?: ShownIndex): Promise<Written> =>
+  new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json', await artistImageBase(call), shown));
 
-/** Leaves out the artists if the app already has them. */
+/** Lists the top shown folders and their songs, and the artists of all other music, unless the app already has them. */
 async function indexes(call: Call): Promise<Content> {
+  const top = await openNamedTop(call);
+  const shown = top.view.isEmpty
+    ? undefined
+    : { folders: await subfoldersOf(call, top), artists: top.view.artistsOutside };
+
   // The addresses of pictures differ from app to app, and must not count as a change.
-  const json = await artistIndex(call, 'json', '');
+  const json = await artistIndex(call, 'json', '', shown);
+  const contents = shown ? [...json, Buffer.from(top.view.digest)] : json;
   const { changeTimes } = await call.peer.session();
   // Each person has their own index, because it includes their likes and ratings.
-  const lastModified = await changeTimes.of(`artists/${call.who.profile}`, json);
+  const list = top.library ? `library/${top.library}` : 'artists';
+  const lastModified = await changeTimes.of(`${list}/${call.who.profile}`, contents);
   const fields = { ignoredArticles: IGNORED_ARTICLES, lastModified };
   if (Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified) return { indexes: fields };
-  return { indexes: { ...fields, index: await indexFor(call) } };
+
+  const index = await indexFor(call, shown);
+  return { indexes: { ...fields, index, ...(shown && { child: await ownSongsOf(call, top) }) } };
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
@@ -79,19 +89,37 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
   return { artist, albums: own.length > 0 ? own : appearsOn };
 }
 
-/** Lists a folder for apps that browse by folders. The root holds the artists, an artist holds albums, and an album
- *  holds songs. */
+/** A music folder holds the shown folders, and the artists of all other music. */
+async function musicFolder(call: Call, id: number): Promise<Content> {
+  const { name } =
+    id === FOLDER.id
+      ? FOLDER
+      : found(
+          (await musicFolders(call)).find((one) => one.id === id),
+          'folder',
+        );
+  const top = await openTop(call, id || undefined);
+  const { view } = top;
+
+  const all = await artistsOfAlbums(call, view.scope);
+  const artists = await toSubsonicArtists(
+    call,
+    view.isEmpty ? all : all.filter(({ id }) => view.artistsOutside.has(id)),
+  );
+  const child = artists.map(({ name, albumCount: _, roles: _roles, artistImageUrl: _url, ...artist }) => ({
+    ...artist,
+    title: name,
+    artist: name,
+    isDir: true,
+  }));
+  return { id: String(id), name, child: [...(await childrenOf(call, top)), ...child] };
+}
+
+/** Lists a folder for apps that browse by folders. An artist holds albums, and an album holds songs. */
 async function directory(call: Call, id: string): Promise<Content> {
-  if (id === String(FOLDER.id)) {
-    const artists = await toSubsonicArtists(call, await artistsOfAlbums(call));
-    const child = artists.map(({ name, albumCount: _, roles: _roles, artistImageUrl: _url, ...artist }) => ({
-      ...artist,
-      title: name,
-      artist: name,
-      isDir: true,
-    }));
-    return { id, name: FOLDER.name, child };
-  }
+  if (isFolderId(id)) return shownDirectory(call, id);
+  if (/^\d+$/.test(id)) return musicFolder(call, Number(id));
+
   const thing = parseSubsonicId(id);
   if (thing?.kind === 'album') {
     const { album, song } = await albumWithSongs(call, thing.id);

@@ -8,6 +8,7 @@ import { NO_COVER } from '../../library/placeholder.ts';
 import { artistImageBase, artistImageUrl } from './artist-images.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
+import { exampleIdOf } from './folders.ts';
 import { parseSubsonicId } from './ids.ts';
 import { suggestedTo } from './music-folders.ts';
 import { toSubsonicArtists } from './to-subsonic.ts';
@@ -21,8 +22,9 @@ const SONGS_PER_ARTIST = 3;
 const IMAGE_SIDES = { small: 96, medium: 320, large: 800 } as const;
 
 /** The protocol also accepts the id of one of the artist's songs or albums. */
-async function artistIdIn({ peer, parameters }: Call): Promise<string | undefined> {
-  const thing = parseSubsonicId(parameters.text('id'));
+async function artistIdIn(call: Call): Promise<string | undefined> {
+  const { peer, parameters } = call;
+  const thing = parseSubsonicId(await exampleIdOf(call, parameters.text('id')));
   if (thing?.kind === 'song') return (await peer.songs.get(thing.id as SongId))?.artists?.[0]?.id;
   if (thing?.kind === 'album') return (await (await peer.session()).library.album(thing.id))?.album.artists[0]?.id;
   return thing?.kind === 'artist' ? thing.id : undefined;
@@ -72,8 +74,9 @@ async function artistInfo(call: Call): Promise<Content> {
 }
 
 /** The protocol also accepts the id of one of the album's songs. */
-async function albumInfo({ peer, parameters }: Call): Promise<Content> {
-  const thing = parseSubsonicId(parameters.text('id'));
+async function albumInfo(call: Call): Promise<Content> {
+  const { peer, parameters } = call;
+  const thing = parseSubsonicId(await exampleIdOf(call, parameters.text('id')));
   const id = thing?.kind === 'song' ? (await peer.songs.get(thing.id as SongId))?.albumId : thing?.id;
   const page = id?.startsWith('al-') ? await (await peer.session()).library.album(id) : null;
   return { albumInfo: { musicBrainzId: page?.album.musicBrainzId } };

@@ -5,22 +5,24 @@ import type { Rating } from '../../user-data/rating.ts';
 import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
+import { subjectIdOf } from './folders.ts';
 import { parseSubsonicId } from './ids.ts';
 import { unlessGone } from './queued.ts';
 
 /** Turns an app's ids into the songs, albums and artists to star or rate. Those that have left the library are skipped
  *  (see queued.ts), unless the star or rating is being removed. */
 async function markable(
-  { peer }: Call,
+  call: Call,
   ids: readonly string[],
   { isRemoval }: { readonly isRemoval: boolean },
 ): Promise<readonly Thing[]> {
+  const { peer } = call;
   // This waits for the catalog, because what hasn't been loaded yet must not pass for gone.
   const library = await (await peer.session()).catalog.library();
 
   const things: Thing[] = [];
   for (const shown of ids) {
-    const { kind, id } = parseSubsonicId(shown) ?? {};
+    const { kind, id } = parseSubsonicId(await subjectIdOf(call, shown)) ?? {};
     if (id === undefined || (kind !== 'song' && kind !== 'album' && kind !== 'artist')) continue;
 
     const thing: Thing = { what: kind, id };

@@ -11,6 +11,7 @@ import type { Content } from './response.ts';
 import { sendArchive } from './archive.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
+import { archiveOf, coverOfFolder, isFolderId } from './folders.ts';
 import { playlistIdOf, songIdOf, parseSubsonicId, toSubsonicCoverId } from './ids.ts';
 import { GET_ARTIST_IMAGE } from './login.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
@@ -49,6 +50,8 @@ export async function sendOriginal(
 
 async function download(call: Call): Promise<null> {
   const id = call.parameters.text('id');
+  if (isFolderId(id)) return sendArchive(call, await archiveOf(call, id));
+
   const kind = parseSubsonicId(id)?.kind;
   if (kind === 'playlist')
     return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
@@ -64,7 +67,8 @@ async function download(call: Call): Promise<null> {
 
 // --- covers
 
-/** Resolves an id to a cover id. Apps also request covers by the ids of songs, albums, artists and playlists. */
+/** Resolves an id to a cover id. Apps also request covers by the ids of songs, albums, artists, playlists and
+ *  folders. */
 async function resolveCoverId(call: Call, shown: string): Promise<string | null> {
   const { peer } = call;
   const thing = parseSubsonicId(shown);
@@ -82,7 +86,7 @@ async function resolveCoverId(call: Call, shown: string): Promise<string | null>
       // A deleted playlist also gets the placeholder.
       return coverOfPlaylist(call, playlistIdOf(shown)).catch(() => null);
     default:
-      return null;
+      return coverOfFolder(call, shown);
   }
 }
 

@@ -6,6 +6,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
+import { exampleIdOf } from './folders.ts';
 import { songIdOf, parseSubsonicId } from './ids.ts';
 import { suggestedTo } from './music-folders.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
@@ -25,7 +26,7 @@ const countIn = ({ parameters }: Call, usual: number): number =>
  *  unknown id gives an empty list, because some apps ask about everything that they list, and stop at an error. */
 async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters } = call;
-  const thing = parseSubsonicId(parameters.text('id'));
+  const thing = parseSubsonicId(await exampleIdOf(call, parameters.text('id')));
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
 

@@ -51,6 +51,12 @@ function starredShown({ people, profile }: Person, id: string, storedIds?: reado
 const ratingShown = ({ people, profile }: Person, id: string, storedIds?: readonly SongId[]): number | undefined =>
   people.ratings.ratingOf(profile, id, storedIds);
 
+/** A person's star and rating for an album or artist. */
+export const marksShown = (person: Person, id: string): Content => ({
+  starred: starredShown(person, id),
+  userRating: ratingShown(person, id),
+});
+
 /** The average counts only people whose listening the caller may see, so that it reveals no private rating. */
 function averageRatingShown({ people, visible }: Asker, id: string, storedIds: readonly SongId[]): number | undefined {
   let sum = 0;

@@ -5,6 +5,7 @@ import { ID_BYTES, type PeerId } from '../../../lib/ids.ts';
 import { compareSortTexts } from '../../../lib/music/collation.ts';
 import { SHOWN_FOLDER, SHOWN_FOLDER_KEY, type ShownFolder } from '../../../lib/protocol/folder-registers.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
+import { findableWords } from '../../../storage/library/matching.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
 import { readable } from '../../user-data/base/merge.ts';
 import { digestOf, pack, type Piece } from './piece.ts';
@@ -32,14 +33,18 @@ export class Directory {
   rows: readonly number[] = NONE;
   /** The number of tracks in it and below it, after `tidy`. */
   total = 0;
-  /** Search words, which file-names.ts adds when it first needs them. */
-  nameWords: string | undefined;
-  fileWords: string | undefined;
+  #words: string | undefined;
 
   constructor(id: string, name: string, parent: Directory | undefined) {
     this.id = id;
     this.name = name;
     this.parent = parent;
+  }
+
+  /** The words by which a search finds it. */
+  get words(): string {
+    // Joining makes one string of the many small ones that the words were put together from.
+    return (this.#words ??= findableWords(this.name).split(' ').join(' '));
   }
 
   /** The directories that lead to it, from the first below the top. It is the last itself, unless it is the top. */
@@ -79,6 +84,13 @@ export class Directories {
 
   get isEmpty(): boolean {
     return this.#byId.size === 1 && !this.top.pieces?.length;
+  }
+
+  /** Changes with any register, whatever order they arrive in. */
+  get checksum(): number {
+    let sum = 0;
+    for (const { pieces = NONE } of this.all()) for (const { checksum } of pieces) sum += checksum;
+    return sum;
   }
 
   get(id: string): Directory | undefined {

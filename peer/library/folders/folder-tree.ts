@@ -1,6 +1,7 @@
 // The tree of shown folders. It is read from the registers when somebody first asks, so it works while a folder's
 // computer is off. From then on it follows the registers, and catches up with the library on each use.
-import { setImmediate } from 'node:timers/promises';
+import { LRUCache } from 'lru-cache';
+import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
 import { SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
@@ -9,15 +10,16 @@ import type { Library } from '../../../storage/library/library.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Replica } from '../../replication/replica.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
+import { type LibraryScope, scopeKey } from '../libraries.ts';
 import { Directories } from './directories.ts';
 import { FolderView } from './folder-view.ts';
-import { listFiles } from './listing.ts';
+import { rowsOf } from './listing.ts';
 import { filesIn, mayHaveAny } from './piece.ts';
 
 export interface FolderTreeOptions {
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen'>;
-  readonly catalog: Pick<Catalog, 'forgotten' | 'soFar' | 'uncorrected'>;
+  readonly catalog: Pick<Catalog, 'forgotten' | 'soFar'>;
   /** Called when a register of the tree has changed. */
   readonly onChange: () => void;
 }
@@ -34,11 +36,14 @@ export interface ShownPath {
 
 const PREFIX = SHOWN_FOLDER_KEY.prefix({});
 /** Some 10 ms of work. */
-const FILES_PER_TURN = 1_024;
+const FILES_PER_STEP = 1_024;
+/** Enough for the libraries and limits of a household. A view of some libraries keeps a number for each folder. */
+const VIEWS_MAX = 8;
 
 export class FolderTree {
   readonly #options: FolderTreeOptions;
   readonly #queue = new SerialQueue();
+  readonly #views = new LRUCache<string, FolderView>({ max: VIEWS_MAX });
   #directories: Directories | undefined;
   /** The changes that arrive while the registers are being read. */
   #missed: RegisterChange[] | undefined;
@@ -59,14 +64,21 @@ export class FolderTree {
     });
   }
 
+  /** Whether no computer shows anything. This is quicker than a view. */
+  async isEmpty(): Promise<boolean> {
+    return (await this.#queue.run(() => this.#load())).isEmpty;
+  }
+
   /** The tree as it is now. Don't keep the view beyond one request. */
-  view(): Promise<FolderView> {
+  view(scope?: LibraryScope): Promise<FolderView> {
     return this.#queue.run(async () => {
-      const { catalog } = this.#options;
-      const library = await catalog.soFar();
+      const library = await this.#options.catalog.soFar();
       const directories = await this.#load();
-      await this.#catchUp(directories, library);
-      return new FolderView(directories, { library, catalog });
+      await inTurns(this.#catchUp(directories, library));
+
+      const view = this.#views.get(scopeKey(scope)) ?? new FolderView(directories, library, scope);
+      this.#views.set(scopeKey(scope), view);
+      return view;
     });
   }
 
@@ -101,6 +113,7 @@ export class FolderTree {
 
     const directories = new Directories(catalog.forgotten);
     this.#directories = undefined;
+    this.#views.clear();
     this.#missed = [];
     try {
       for await (const operations of store.registers(PREFIX)) for (const each of operations) directories.add(each);
@@ -112,25 +125,22 @@ export class FolderTree {
   }
 
   /** Lists the directories again whose registers or songs have changed. */
-  async #catchUp(directories: Directories, library: Library): Promise<void> {
+  *#catchUp(directories: Directories, library: Library): Steps<void> {
+    if (this.#libraryVersion === library.version && directories.stale.size === 0) return;
+    this.#views.clear();
     if (this.#libraryVersion !== library.version && !directories.isEmpty) this.#markChanged(directories, library);
     this.#libraryVersion = library.version;
-    if (directories.stale.size === 0) return;
 
-    let filesInTurn = 0;
+    let filesInStep = 0;
     // Directories that change meanwhile wait for the next request, or a long scan would keep this one waiting.
     for (const directory of Array.from(directories.stale)) {
       directories.stale.delete(directory);
-      const files = await listFiles(directory, { library, catalog: this.#options.catalog }).catch((error: unknown) => {
-        directories.stale.add(directory);
-        throw error;
-      });
-      directory.rows = [...new Set(files.map(({ row }) => row))].slice();
-      directory.fileWords = undefined;
+      directory.rows = yield* rowsOf(directory, library);
+      for (const piece of directory.pieces ?? []) piece.words = undefined;
 
-      if ((filesInTurn += files.length + 1) < FILES_PER_TURN) continue;
-      filesInTurn = 0;
-      await setImmediate();
+      if ((filesInStep += directory.rows.length + 1) < FILES_PER_STEP) continue;
+      filesInStep = 0;
+      yield;
     }
 
     directories.tidy();

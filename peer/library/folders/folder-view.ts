@@ -1,20 +1,37 @@
-// The tree of shown folders, as one request sees it. Folders that lead to no track are left out.
+// The tree of shown folders, narrowed to some libraries. Folders that lead to no track are left out. A view remembers
+// what it has counted, so it is replaced when the tree or the library changes.
 import type { FolderJson, FolderPageJson } from '../../../lib/api/tree.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
+import { type LibraryScope, within } from '../libraries.ts';
 import type { Directories, Directory } from './directories.ts';
-import type { ListingSources } from './listing.ts';
 
 export class FolderView {
+  readonly library: Library;
+  readonly scope: LibraryScope | undefined;
   readonly #directories: Directories;
-  readonly sources: ListingSources;
+  readonly #totals = new Map<Directory, number>();
+  #isCovered: ((track: LibrarySong) => boolean) | undefined;
+  #artistsOutside: ReadonlySet<string> | undefined;
 
-  constructor(directories: Directories, sources: ListingSources) {
+  constructor(directories: Directories, library: Library, scope: LibraryScope | undefined) {
     this.#directories = directories;
-    this.sources = sources;
+    this.library = library;
+    this.scope = scope;
   }
 
   get top(): Directory {
     return this.#directories.top;
+  }
+
+  get isEmpty(): boolean {
+    return this.totalOf(this.top) === 0;
+  }
+
+  /** A text that changes with any name or file in the tree. */
+  get digest(): string {
+    return `${this.#directories.checksum} ${this.totalOf(this.top)}`;
   }
 
   /** The top folder is found even if it is empty. */
@@ -23,17 +40,31 @@ export class FolderView {
     return directory && (directory === this.top || this.totalOf(directory) > 0) ? directory : undefined;
   }
 
+  /** Whether a track is in the view's libraries. */
+  covers(row: number): boolean {
+    if (!this.scope) return true;
+    this.#isCovered ??= within(this.library, this.scope).track;
+    return this.#isCovered(this.library.glanceAtRow(row));
+  }
+
   /** The number of tracks in a folder and below it. */
   totalOf(directory: Directory): number {
-    return directory.total;
+    if (!this.scope || directory.total === 0) return directory.total;
+
+    const totals = this.#totals;
+    for (const each of totals.has(directory) ? [] : directory.withAllBelow().reverse()) {
+      const below = (each.children ?? []).reduce((sum, child) => sum + (totals.get(child) ?? 0), 0);
+      if (!totals.has(each)) totals.set(each, this.rowsIn(each).length + below);
+    }
+    return totals.get(directory) ?? 0;
   }
 
   foldersIn({ children = [] }: Directory): Directory[] {
     return children.filter((child) => this.totalOf(child) > 0);
   }
 
-  rowsIn(directory: Directory): readonly number[] {
-    return directory.rows;
+  rowsIn({ rows }: Directory): readonly number[] {
+    return this.scope ? rows.filter((row) => this.covers(row)) : rows;
   }
 
   /** A folder's own tracks, and then those of each subfolder. A track that is in several is listed once. */
@@ -44,14 +75,31 @@ export class FolderView {
   }
 
   tracksAt(rows: readonly number[]): LibrarySong[] {
-    return rows.flatMap((row) => this.sources.library.trackAt(row) ?? []);
+    return rows.flatMap((row) => this.library.trackAt(row) ?? []);
   }
 
   /** The first track in a folder or below it. */
   firstTrackOf(directory: Directory): LibrarySong | undefined {
-    let first: Directory | undefined = directory;
-    while (first && this.rowsIn(first).length === 0) first = first.children?.find((child) => this.totalOf(child) > 0);
-    return first && this.sources.library.glanceAtRow(this.rowsIn(first)[0] as number);
+    for (let at: Directory | undefined = directory; at; at = at.children?.find((child) => this.totalOf(child) > 0)) {
+      const row = at.rows.find((each) => this.covers(each));
+      if (row !== undefined) return this.library.glanceAtRow(row);
+    }
+    return undefined;
+  }
+
+  /** The ids of the artists whose albums or other songs have a track that is in no shown folder. */
+  get artistsOutside(): ReadonlySet<string> {
+    if (this.#artistsOutside) return this.#artistsOutside;
+
+    const shown = new Set(this.rowsBelow(this.top));
+    const ids = new Set<string>();
+    for (const row of this.library.rowsWhere((track) => !shown.has(track.row) && this.covers(track.row))) {
+      const track = this.library.glanceAtRow(row);
+      const credits = track.album ? track.albumArtists : track.artists.slice(0, 1);
+      for (const { of } of credits) ids.add(of.id);
+      if (credits.length === 0) ids.add(track.album?.of.mainArtist?.id ?? NO_ARTIST);
+    }
+    return (this.#artistsOutside = ids);
   }
 
   parentsOf({ parent }: Directory): FolderPageJson['parents'] {

@@ -1,17 +1,10 @@
 // Finds the tracks that the files of a directory lead to.
-import { inTurns, sortedIndexes } from '../../../lib/async/in-turns.ts';
+import { sortedIndexes, type Steps } from '../../../lib/async/in-turns.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
-import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { cellOf } from '../../../storage/library/table/cells.ts';
 import { COLUMN } from '../../../storage/library/table/columns.ts';
 import { compareNames, type Directory } from './directories.ts';
-import { filesIn, type ShownFile } from './piece.ts';
-
-export interface ListingSources {
-  readonly library: Library;
-  readonly catalog: Pick<Catalog, 'uncorrected'>;
-}
+import { filesIn, type Piece, type ShownFile } from './piece.ts';
 
 export interface ListedFile {
   /** The file's name, without its extension. */
@@ -20,38 +13,41 @@ export interface ListedFile {
   readonly row: number;
 }
 
-/** The tracks of a directory's own files, in the order of their names. A track is listed for each file that has it. */
-export async function listFiles({ pieces = [] }: Directory, sources: ListingSources): Promise<ListedFile[]> {
-  const listed: ListedFile[] = [];
-  for (const file of pieces.flatMap(filesIn)) {
-    const live = sources.library.glanceAt(file.audio).filter((entry) => entry.is('live'));
+/** A few milliseconds of work. */
+const PIECES_PER_STEP = 16;
+
+/** The entry on a file's own album, or all tracks of its cue sheet in order. */
+function entriesOfFile({ audio, fileStart }: ShownFile, library: Library): readonly LibrarySong[] {
+  const live = library.glanceAt(audio).filter((entry) => entry.is('live'));
+  if (live.length < 2) return live;
+
+  return live
+    .filter((entry) => library.originalFilesOf(entry).some(({ file }) => file.startsWith(fileStart)))
+    .sort((a, b) => (a.excerpt?.startFrames ?? 0) - (b.excerpt?.startFrames ?? 0));
+}
+
+/** The files of a piece that the library lists. A cue sheet's image is there once for each of its tracks. */
+export const listedIn = (piece: Piece, library: Library): ListedFile[] =>
+  filesIn(piece).flatMap((file) => {
     const name = file.name.normalize().replace(/\.[^.]*$/, '');
-    for (const entry of live.length > 1 ? await entriesOfFile(file, live, sources) : live)
-      listed.push({ name, row: entry.cell(COLUMN.leader) || entry.row });
+    return entriesOfFile(file, library).map((entry) => ({ name, row: entry.cell(COLUMN.leader) || entry.row }));
+  });
+
+/** The rows of a directory's own tracks, in the order of their files' names. Each track is listed once. */
+export function* rowsOf({ pieces = [] }: Directory, library: Library): Steps<number[]> {
+  const listed: ListedFile[] = [];
+  for (const [i, piece] of pieces.entries()) {
+    listed.push(...listedIn(piece, library));
+    if ((i + 1) % PIECES_PER_STEP === 0) yield;
   }
 
   const at = (i: number): ListedFile => listed[i] as ListedFile;
   // Without a tie-break, the order of two files with one name would depend on which register arrived first.
-  const idAt = (i: number): string => sources.library.glanceAtRow(at(i).row).audio;
+  const audioAt = (i: number): string => library.glanceAtRow(at(i).row).audio;
   const compare = (a: number, b: number): number =>
-    compareNames(at(a).name, at(b).name) || compareNames(idAt(a), idAt(b));
-  return Array.from(await inTurns(sortedIndexes(listed.length, compare)), at);
-}
+    compareNames(at(a).name, at(b).name) || compareNames(audioAt(a), audioAt(b));
+  const order = yield* sortedIndexes(listed.length, compare);
 
-/** Chooses among the entries of a file's audio: all tracks of its cue sheet, or else the one on the file's album. */
-async function entriesOfFile(
-  { fileStart }: ShownFile,
-  entries: readonly LibrarySong[],
-  { catalog }: ListingSources,
-): Promise<readonly LibrarySong[]> {
-  if (entries.some((entry) => entry.is('cueTrack')))
-    return entries.toSorted((a, b) => (a.excerpt?.startFrames ?? 0) - (b.excerpt?.startFrames ?? 0));
-
-  const shown = entries.find((entry) => entry.cell(COLUMN.shownFile) === cellOf(fileStart));
-  if (shown) return [shown];
-
-  // The library only knows one file of each entry, so the others have to be read.
-  for (const entry of entries)
-    if ((await catalog.uncorrected(entry.id)).some(({ file }) => file.startsWith(fileStart))) return [entry];
-  return [];
+  // A copy has none of the spare capacity that spreading leaves.
+  return [...new Set(Array.from(order, (i) => at(i).row))].slice();
 }

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import { ID_BYTES, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { ShownFolder } from '../../../lib/protocol/folder-registers.ts';
 import type { RegisterId } from '../../../storage/operation-batch.ts';
+import { hashOf } from '../../../storage/library/names.ts';
 import { CELL_DIGITS } from '../../../storage/library/table/cells.ts';
 
 export interface Piece {
@@ -13,6 +14,17 @@ export interface Piece {
   /** A character for each byte of each file's `audio` and `fileStart`. */
   readonly ids: string;
   readonly names: string;
+  /** Changes with the register's value. */
+  readonly checksum: number;
+  /** Set by the first search that needs them, and cleared when its songs change. */
+  words: NameWords | undefined;
+}
+
+/** Search words, each with a space before it. */
+export interface NameWords {
+  /** The words that are only in a file's name. */
+  readonly own: string;
+  readonly tags: string;
 }
 
 export interface ShownFile {
@@ -29,13 +41,16 @@ const SEPARATOR = '\0';
 /** A short name for a register. */
 export const digestOf = ({ origin, key }: RegisterId): string => hash('sha256', origin + key, 'binary');
 
-export function pack(register: RegisterId, { files }: ShownFolder): Piece {
-  const ids = files.map(({ song, file }) => song + file.slice(0, CELL_DIGITS));
+export function pack(register: RegisterId, { path, files }: ShownFolder): Piece {
+  const ids = files.map(({ song, file }) => song + file.slice(0, CELL_DIGITS)).join('');
+  const names = files.map(({ name }) => name.replaceAll(SEPARATOR, '')).join(SEPARATOR);
   return {
     register: digestOf(register),
     computer: register.origin,
-    ids: Buffer.from(ids.join(''), 'hex').toString('latin1'),
-    names: files.map(({ name }) => name.replaceAll(SEPARATOR, '')).join(SEPARATOR),
+    ids: Buffer.from(ids, 'hex').toString('latin1'),
+    names,
+    checksum: hashOf([path, names, ids].join(SEPARATOR)),
+    words: undefined,
   };
 }
 

@@ -191,6 +191,8 @@ export const search = {
   all: 'All',
   allOf: (count: string): string => `See all ${count}`,
   playlists: 'Playlists and mixes',
+  folders: 'Folders',
+  byFileName: 'Found by file name',
   type: 'What do you want to play?',
   typeMore: 'Search for songs, artists, albums, playlists, stations, genres, years or decades.',
   none: (words: string): string => `No results for “${words}”`,

@@ -184,6 +184,8 @@ export const search: Texts['search'] = {
   decade: 'Década',
   allOf: (count) => `Ver las ${count}`,
   playlists: 'Listas y mixes',
+  folders: 'Carpetas',
+  byFileName: 'Por nombre de archivo',
   type: '¿Qué quieres escuchar?',
   typeMore: 'Busca canciones, artistas, álbumes, listas, emisoras, géneros, años o décadas.',
   none: (words) => `No hay resultados para «${words}»`,

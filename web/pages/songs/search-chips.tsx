@@ -44,14 +44,15 @@ export function useNarrowed(q: string, found: Found | undefined, lists: FoundLis
   const kind = searchKind.value;
   const inputFor = (wanted: SearchKind, more?: { readonly respell: true }) =>
     found && kind === wanted ? { query: { q, limit: RESULTS_MAX, ...more } } : null;
-  const songs = useQuery('GET /api/search', inputFor('songs')).value.value?.songs;
+  const { songs, byFileName } = useQuery('GET /api/search', inputFor('songs')).value.value ?? found ?? {};
   const albums = useQuery('GET /api/albums', inputFor('albums', { respell: true })).value.value?.albums;
   const artists = useQuery('GET /api/artists', inputFor('artists', { respell: true })).value.value?.artists;
   if (kind === 'all' || found === undefined) return [found, lists];
   return [
     {
       total: found.total,
-      songs: kind === 'songs' ? (songs ?? found.songs) : [],
+      songs: (kind === 'songs' && songs) || [],
+      ...(kind === 'songs' && byFileName && { byFileName }),
       albums: kind === 'albums' ? merged(found.albums, albums) : [],
       artists: kind === 'artists' ? merged(found.artists, artists) : [],
     },

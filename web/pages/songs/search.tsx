@@ -20,6 +20,7 @@ import { readBy, withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
+import { NameResults } from './found-names.tsx';
 import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { wishlist, search as words } from '../../locales/later-texts.ts';
@@ -158,6 +159,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
         </section>
       )}
       <ListResults {...lists} query={query} />
+      <NameResults found={found} query={query} source={source} />
     </div>
   );
 }
@@ -190,6 +192,8 @@ export function Search() {
   const isEmpty =
     found !== undefined &&
     !decade.result &&
+    !found.folders &&
+    !found.byFileName &&
     [found.songs, found.albums, found.artists, found.genres, lists.lists, lists.stations].every(
       (group = []) => group.length === 0,
     );

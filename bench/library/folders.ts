@@ -21,19 +21,24 @@ const SAVE_MS = 8_000;
 const OPEN_MS_MAX = 10;
 const MEMORY_RATIO_MAX = 1.15;
 
-/** Registers that name every song, in directories of the form artist/album. */
+/** Registers that name every song, in directories that are grouped by tens. */
 function shownFolders(): ForeignLog {
   const origin = contentId<PeerId>('folders');
   const epoch = origin.slice(0, 16) as EpochId;
   const operations = Array.from({ length: Math.floor(SONGS / FILES_PER_DIRECTORY) }, (_, number) => {
     const first = number * FILES_PER_DIRECTORY;
-    const { artist, album } = songAt(first).tags;
+    const { album } = songAt(first).tags;
+    const group = Math.floor(number / 10);
+    const { artist } = songAt(100 * group).tags;
     const files = Array.from({ length: FILES_PER_DIRECTORY }, (_, i) => ({
       name: `${i + 1} ${songAt(first + i).tags.title.slice(0, 100)}.mp3`,
       ...idsAt(first + i),
     }));
     const key = SHOWN_FOLDER_KEY.of({ directory: contentId(`${number}`).slice(0, 16), piece: '0' });
-    const value = SHOWN_FOLDER.encode({ path: [artist.slice(0, 100), `${album.slice(0, 100)} ${number}`], files });
+    const value = SHOWN_FOLDER.encode({
+      path: [`${artist.slice(0, 100)} ${group}`, `${album.slice(0, 100)} ${number}`],
+      files,
+    });
     return { origin, epoch, seq: number + 1, lamport: number + 1, key, value };
   });
   return { origin, epoch, operations };

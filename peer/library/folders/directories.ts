@@ -8,7 +8,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { findableWords } from '../../../storage/library/matching.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
 import { readable } from '../../user-data/base/merge.ts';
-import { digestOf, pack, type Piece } from './piece.ts';
+import { type Piece, pieceOf } from './piece.ts';
 
 const NONE: readonly never[] = [];
 
@@ -110,7 +110,7 @@ export class Directories {
     this.#computers.set(origin, origin);
 
     const directory = this.#open(folder.path);
-    const piece = pack({ origin, key: operation.key }, folder);
+    const piece = pieceOf({ origin, key: operation.key }, folder);
     if (directory.pieces) directory.pieces.push(piece);
     else directory.pieces = [piece];
     this.stale.add(directory);
@@ -118,11 +118,10 @@ export class Directories {
 
   /** Applies a change, even one that the tree already has. */
   replace({ before, after }: RegisterChange): void {
-    const register = digestOf(after);
     for (const folder of [before && this.#read(before), this.#read(after)]) {
       if (!folder) continue;
       const directory = this.#open(folder.path);
-      directory.pieces = directory.pieces?.filter((piece) => piece.register !== register);
+      directory.pieces = directory.pieces?.filter(({ origin, key }) => origin !== after.origin || key !== after.key);
       this.stale.add(directory);
     }
 

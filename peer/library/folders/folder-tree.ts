@@ -1,7 +1,7 @@
 // The tree of shown folders. It is read from the registers when somebody first asks, so it works while a folder's
 // computer is off. From then on it follows the registers, and catches up with the library on each use.
 import { LRUCache } from 'lru-cache';
-import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
+import { inTurns } from '../../../lib/async/in-turns.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
 import { SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
@@ -11,13 +11,14 @@ import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Replica } from '../../replication/replica.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
 import { type LibraryScope, scopeKey } from '../libraries.ts';
-import { Directories } from './directories.ts';
+import { Directories, type Directory } from './directories.ts';
 import { FolderView } from './folder-view.ts';
-import { rowsOf } from './listing.ts';
-import { filesIn, mayHaveAny } from './piece.ts';
+import { type ListedFile, listedIn, rowsInOrder } from './listing.ts';
+import { wordsIfNone } from './name-search.ts';
+import { mayHaveAny, type Piece, type PieceWithFiles, withFiles } from './piece.ts';
 
 export interface FolderTreeOptions {
-  readonly store: Pick<OperationStore, 'registers'>;
+  readonly store: Pick<OperationStore, 'held' | 'registers'>;
   readonly replica: Pick<Replica, 'listen'>;
   readonly catalog: Pick<Catalog, 'forgotten' | 'soFar'>;
   /** Called when a register of the tree has changed. */
@@ -34,9 +35,8 @@ export interface ShownPath {
   readonly path: readonly string[];
 }
 
+const NO_ROWS: readonly number[] = [];
 const PREFIX = SHOWN_FOLDER_KEY.prefix({});
-/** Some 10 ms of work. */
-const FILES_PER_STEP = 1_024;
 /** Enough for the libraries and limits of a household. A view of some libraries keeps a number for each folder. */
 const VIEWS_MAX = 8;
 
@@ -72,11 +72,12 @@ export class FolderTree {
   /** The tree as it is now. Don't keep the view beyond one request. */
   view(scope?: LibraryScope): Promise<FolderView> {
     return this.#queue.run(async () => {
-      const library = await this.#options.catalog.soFar();
+      const { catalog, store } = this.#options;
+      const library = await catalog.soFar();
       const directories = await this.#load();
-      await inTurns(this.#catchUp(directories, library));
+      await this.#catchUp(directories, library);
 
-      const view = this.#views.get(scopeKey(scope)) ?? new FolderView(directories, library, scope);
+      const view = this.#views.get(scopeKey(scope)) ?? new FolderView(directories, { library, store, scope });
       this.#views.set(scopeKey(scope), view);
       return view;
     });
@@ -84,24 +85,21 @@ export class FolderTree {
 
   /** The shown paths of all files that have one of these audios. A cue track's audio is that of its image. */
   async pathsOf(audios: readonly SongId[]): Promise<ShownPath[]> {
-    const library = await this.#options.catalog.soFar();
     const directories = await this.#queue.run(() => this.#load());
     const wanted = new Set(audios);
     const mayHaveOne = mayHaveAny(wanted);
 
+    const candidates = new Map<Piece, Directory>();
+    for (const directory of directories.all())
+      for (const piece of directory.pieces ?? []) if (mayHaveOne(piece)) candidates.set(piece, directory);
+
     const paths: ShownPath[] = [];
-    for (const directory of directories.all()) {
-      for (const piece of directory.pieces ?? []) {
-        if (!mayHaveOne(piece)) continue;
-        const { computer } = piece;
-        for (const { name, audio, fileStart } of filesIn(piece).filter((file) => wanted.has(file.audio))) {
-          const file = library.holders
-            .filesOf(audio)
-            .find(({ origin, description }) => origin === computer && description.file.startsWith(fileStart));
-          const path = [...directory.path.map((each) => each.name), name];
-          if (file) paths.push({ computer, audio, file: file.description.file, folder: directory.id, path });
-        }
-      }
+    for await (const { piece, files } of withFiles([...candidates.keys()], this.#options.store)) {
+      const { id, path } = candidates.get(piece) as Directory;
+      const above = path.map(({ name }) => name);
+      for (const { name, song, file } of files)
+        if (wanted.has(song))
+          paths.push({ computer: piece.origin, audio: song, file, folder: id, path: [...above, name] });
     }
     return paths;
   }
@@ -125,25 +123,41 @@ export class FolderTree {
   }
 
   /** Lists the directories again whose registers or songs have changed. */
-  *#catchUp(directories: Directories, library: Library): Steps<void> {
+  async #catchUp(directories: Directories, library: Library): Promise<void> {
     if (this.#libraryVersion === library.version && directories.stale.size === 0) return;
     this.#views.clear();
     if (this.#libraryVersion !== library.version && !directories.isEmpty) this.#markChanged(directories, library);
     this.#libraryVersion = library.version;
 
-    let filesInStep = 0;
     // Directories that change meanwhile wait for the next request, or a long scan would keep this one waiting.
-    for (const directory of Array.from(directories.stale)) {
-      directories.stale.delete(directory);
-      directory.rows = yield* rowsOf(directory, library);
-      for (const piece of directory.pieces ?? []) piece.words = undefined;
-
-      if ((filesInStep += directory.rows.length + 1) < FILES_PER_STEP) continue;
-      filesInStep = 0;
-      yield;
+    const stale = [...directories.stale];
+    directories.stale.clear();
+    try {
+      await this.#list(stale, library);
+    } catch (error) {
+      for (const directory of stale) directories.stale.add(directory);
+      throw error;
     }
-
     directories.tidy();
+  }
+
+  async #list(directories: readonly Directory[], library: Library): Promise<void> {
+    const counts = directories.map(({ pieces = [] }) => pieces.length);
+    const reads = withFiles(
+      directories.flatMap(({ pieces = [] }) => pieces),
+      this.#options.store,
+    );
+
+    for (const [i, directory] of directories.entries()) {
+      const listed: ListedFile[] = [];
+      for (let left = counts[i] ?? 0; left > 0; left--) {
+        const { piece, files } = (await reads.next()).value as PieceWithFiles;
+        const some = listedIn(files, library);
+        piece.words = wordsIfNone(some, library);
+        listed.push(...some);
+      }
+      directory.rows = listed.length > 0 ? await inTurns(rowsInOrder(listed, library)) : NO_ROWS;
+    }
   }
 
   #markChanged(directories: Directories, library: Library): void {

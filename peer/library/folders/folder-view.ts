@@ -6,18 +6,21 @@ import type { Library } from '../../../storage/library/library.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { type LibraryScope, within } from '../libraries.ts';
 import type { Directories, Directory } from './directories.ts';
+import type { PieceStore } from './piece.ts';
 
 export class FolderView {
   readonly library: Library;
+  readonly store: PieceStore;
   readonly scope: LibraryScope | undefined;
   readonly #directories: Directories;
   readonly #totals = new Map<Directory, number>();
   #isCovered: ((track: LibrarySong) => boolean) | undefined;
   #artistsOutside: ReadonlySet<string> | undefined;
 
-  constructor(directories: Directories, library: Library, scope: LibraryScope | undefined) {
+  constructor(directories: Directories, { library, store, scope }: Pick<FolderView, 'library' | 'store' | 'scope'>) {
     this.#directories = directories;
     this.library = library;
+    this.store = store;
     this.scope = scope;
   }
 

@@ -2,19 +2,19 @@
 // each typed word has to begin a word.
 import type { Steps } from '../../../lib/async/in-turns.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { wantedWords } from '../../../storage/library/search/words.ts';
 import { compareNames, type Directory } from './directories.ts';
 import type { FolderView } from './folder-view.ts';
 import { type ListedFile, listedIn } from './listing.ts';
-import type { NameWords, Piece } from './piece.ts';
+import { type NameWords, type Piece, withFiles } from './piece.ts';
 
 /** A typed word and its spelling without umlauts, each with a space before it. */
 type Wanted = readonly (readonly string[])[];
 
-/** Each is a few milliseconds of work. */
+/** A few milliseconds of work. */
 const FOLDERS_PER_STEP = 1_024;
-const PIECES_PER_STEP = 32;
 
 /** Nearly every name begins with a disc and track number, and nobody searches for those. */
 const TRACK_NUMBER = /^(?:\d{1,2}[-.])?\d{1,3}(?:[ ._-]+|$)/;
@@ -47,21 +47,17 @@ export function* findFolders(view: FolderView, query: string): Steps<Directory[]
 const split = (words: string): string[] => words.split(' ').slice(1);
 const joinDistinct = (words: readonly string[]): string => ['', ...new Set(words)].join(' ');
 
-function wordsOfFile({ name }: ListedFile, track: LibrarySong): NameWords {
-  const stem = name.replace(TRACK_NUMBER, '');
-  if (stem === '' || stem === track.title) return NO_WORDS;
+const withoutNumber = ({ name }: ListedFile): string => name.replace(TRACK_NUMBER, '');
 
+/** Spares later searches the files that are named after their titles. @returns undefined if they have to be read */
+export const wordsIfNone = (files: readonly ListedFile[], library: Library): NameWords | undefined =>
+  files.every((file) => withoutNumber(file) === library.glanceAtRow(file.row).title) ? NO_WORDS : undefined;
+
+function withWords(file: ListedFile, library: Library): ListedFile & NameWords {
+  const track = library.glanceAtRow(file.row);
   const tags = findableWords(track.title, track.credit.text, track.albumTags.name);
-  const own = split(findableWords(stem)).filter((word) => !tags.includes(` ${word}`));
-  return own.length > 0 ? { own: joinDistinct(own), tags } : NO_WORDS;
-}
-
-function filesWithWords(piece: Piece, { library }: FolderView): (ListedFile & NameWords)[] {
-  const files = listedIn(piece, library).map((file) => ({
-    ...file,
-    ...wordsOfFile(file, library.glanceAtRow(file.row)),
-  }));
-  return files.filter(({ own }) => own !== '');
+  const own = split(findableWords(withoutNumber(file))).filter((word) => !tags.includes(` ${word}`));
+  return { ...file, own: joinDistinct(own), tags };
 }
 
 /** The words of several files together. Files that are named after their tags, as most are, take no memory. */
@@ -81,23 +77,29 @@ export interface FileNameQuery {
 }
 
 /** The rows of the tracks that need a word of their file's name to match. The other words may be in their tags. */
-export function* findByFileName(view: FolderView, { words, limit, isFoundAlready }: FileNameQuery): Steps<number[]> {
+export async function findByFileName(
+  view: FolderView,
+  { words, limit, isFoundAlready }: FileNameQuery,
+): Promise<number[]> {
+  const { library, store } = view;
   const wanted = wantedIn(words);
   const matches = ({ own, tags }: NameWords): boolean => hasWords(own, () => tags, wanted);
-  const isWanted = (row: number): boolean => view.covers(row) && !isFoundAlready(view.library.glanceAtRow(row));
+  const isWanted = (row: number): boolean => view.covers(row) && !isFoundAlready(library.glanceAtRow(row));
+
+  const candidates: Piece[] = [];
+  for (const { pieces = [] } of view.top.withAllBelow())
+    for (const piece of pieces)
+      if (piece.words !== NO_WORDS && (!piece.words || matches(piece.words))) candidates.push(piece);
 
   const rows = new Set<number>();
-  let piecesRead = 0;
-  for (const directory of view.top.withAllBelow()) {
-    for (const piece of directory.pieces ?? []) {
-      if (piece.words && !matches(piece.words)) continue;
-      const files = filesWithWords(piece, view);
-      piece.words ??= combine(files);
+  for await (const { piece, files } of withFiles(candidates, store)) {
+    const named = listedIn(files, library)
+      .map((file) => withWords(file, library))
+      .filter(({ own }) => own !== '');
+    piece.words ??= combine(named);
 
-      for (const { row } of files.filter(matches).sort((a, b) => compareNames(a.name, b.name)))
-        if (isWanted(row) && rows.add(row).size === limit) return [...rows];
-      if (++piecesRead % PIECES_PER_STEP === 0) yield;
-    }
+    for (const { row } of named.filter(matches).sort((a, b) => compareNames(a.name, b.name)))
+      if (isWanted(row) && rows.add(row).size === limit) return [...rows];
   }
   return [...rows];
 }

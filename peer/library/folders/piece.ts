@@ -1,22 +1,20 @@
-// The files that one register lists in a directory. They are packed into two strings, because an object for each file
-// would take four times the memory.
-import { hash } from 'node:crypto';
-import { ID_BYTES, type PeerId, type SongId } from '../../../lib/ids.ts';
-import type { ShownFolder } from '../../../lib/protocol/folder-registers.ts';
-import type { RegisterId } from '../../../storage/operation-batch.ts';
+// The part of a directory that one register lists. Its files' names and ids stay in the database until they are needed,
+// because they would double the memory that the tree takes.
+import type { PeerId, SongId } from '../../../lib/ids.ts';
+import { SHOWN_FOLDER, type ShownFolder } from '../../../lib/protocol/folder-registers.ts';
 import { hashOf } from '../../../storage/library/names.ts';
-import { CELL_DIGITS } from '../../../storage/library/table/cells.ts';
+import type { RegisterId } from '../../../storage/operation-batch.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import { readable } from '../../user-data/base/merge.ts';
 
 export interface Piece {
-  /** See `digestOf`. */
-  readonly register: string;
-  readonly computer: PeerId;
-  /** A character for each byte of each file's `audio` and `fileStart`. */
-  readonly ids: string;
-  readonly names: string;
+  readonly origin: PeerId;
+  readonly key: string;
+  /** The first bytes of each file's audio id, with a character for each byte. */
+  readonly audioStarts: string;
   /** Changes with the register's value. */
   readonly checksum: number;
-  /** Set by the first search that needs them, and cleared when its songs change. */
+  /** Undefined until a search needs them, and again when its songs change. */
   words: NameWords | undefined;
 }
 
@@ -27,50 +25,48 @@ export interface NameWords {
   readonly tags: string;
 }
 
-export interface ShownFile {
-  readonly name: string;
-  readonly audio: SongId;
-  /** The first digits of the file's id, which are enough to tell it from other files with its audio. */
-  readonly fileStart: string;
+export type ShownFile = ShownFolder['files'][number];
+export type PieceStore = Pick<OperationStore, 'held'>;
+
+export interface PieceWithFiles {
+  readonly piece: Piece;
+  readonly files: readonly ShownFile[];
 }
 
-const FILE_BYTES = ID_BYTES + CELL_DIGITS / 2;
-/** No file system allows this in a name. */
-const SEPARATOR = '\0';
+const START_BYTES = 3;
+/** Some 10 ms of work. */
+const PIECES_PER_READ = 32;
 
-/** A short name for a register. */
-export const digestOf = ({ origin, key }: RegisterId): string => hash('sha256', origin + key, 'binary');
+const startOf = (audio: SongId): string => audio.slice(0, 2 * START_BYTES);
 
-export function pack(register: RegisterId, { path, files }: ShownFolder): Piece {
-  const ids = files.map(({ song, file }) => song + file.slice(0, CELL_DIGITS)).join('');
-  const names = files.map(({ name }) => name.replaceAll(SEPARATOR, '')).join(SEPARATOR);
-  return {
-    register: digestOf(register),
-    computer: register.origin,
-    ids: Buffer.from(ids, 'hex').toString('latin1'),
-    names,
-    checksum: hashOf([path, names, ids].join(SEPARATOR)),
-    words: undefined,
-  };
+export const pieceOf = ({ origin, key }: RegisterId, { path, files }: ShownFolder): Piece => ({
+  origin,
+  // A copy frees the database's row, which the key is a slice of.
+  key: Buffer.from(key).toString(),
+  audioStarts: Buffer.from(files.map(({ song }) => startOf(song)).join(''), 'hex').toString('latin1'),
+  checksum: hashOf([path, ...files.map(({ name, file }) => name + file)].join('/')),
+  words: undefined,
+});
+
+/** Reads the files of some pieces, in their order. Other work gets a turn between reads. */
+export async function* withFiles(pieces: readonly Piece[], store: PieceStore): AsyncGenerator<PieceWithFiles> {
+  for (let first = 0; first < pieces.length; first += PIECES_PER_READ) {
+    const some = pieces.slice(first, first + PIECES_PER_READ);
+    const registers = await store.held(some);
+    for (const [i, piece] of some.entries()) {
+      const value = registers[i]?.value;
+      yield { piece, files: (value && readable(value, SHOWN_FOLDER.decode))?.files ?? [] };
+    }
+  }
 }
 
-export function filesIn({ ids, names }: Piece): ShownFile[] {
-  if (ids === '') return [];
-
-  const bytes = Buffer.from(ids, 'latin1');
-  return names.split(SEPARATOR).map((name, i) => ({
-    name,
-    audio: bytes.toString('hex', i * FILE_BYTES, i * FILE_BYTES + ID_BYTES) as SongId,
-    fileStart: bytes.toString('hex', i * FILE_BYTES + ID_BYTES, (i + 1) * FILE_BYTES),
-  }));
-}
-
-/** A quick test for pieces that have one of some audios. It compares three bytes, so it may err towards yes. */
+/** A quick test for pieces that have one of some audios. It may err towards yes. */
 export function mayHaveAny(audios: Iterable<SongId>): (piece: Piece) => boolean {
-  const starts = new Set(Array.from(audios, (audio) => Number.parseInt(audio.slice(0, 6), 16)));
-  return ({ ids }) => {
-    for (let at = 0; at < ids.length; at += FILE_BYTES)
-      if (starts.has((ids.charCodeAt(at) << 16) | (ids.charCodeAt(at + 1) << 8) | ids.charCodeAt(at + 2))) return true;
+  const wanted = new Set(Array.from(audios, (audio) => Number.parseInt(startOf(audio), 16)));
+  return ({ audioStarts: bytes }) => {
+    for (let at = 0; at < bytes.length; at += START_BYTES)
+      if (wanted.has((bytes.charCodeAt(at) << 16) | (bytes.charCodeAt(at + 1) << 8) | bytes.charCodeAt(at + 2)))
+        return true;
     return false;
   };
 }

@@ -30,7 +30,7 @@ export async function searchNames(
 
   const directories = await inTurns(findFolders(view, words));
   const folders = directories.slice(0, limit).map((each) => ({ ...view.toJson(each), parents: view.parentsOf(each) }));
-  const rows = await inTurns(findByFileName(view, { words, limit, isFoundAlready }));
+  const rows = await findByFileName(view, { words, limit, isFoundAlready });
   const byFileName = await api.tracksOf(view.tracksAt(rows));
 
   return { ...(folders.length > 0 && { folders }), ...(byFileName.length > 0 && { byFileName }) };

@@ -204,7 +204,7 @@ t.test('a search finds folders, and songs by the words that only their files hav
     (await inTurns(findFolders(await tree.view(scope), words))).map(({ name }) => name);
   async function songs(words: string, scope?: LibraryScope, limit = 9): Promise<string[]> {
     const view = await tree.view(scope);
-    const rows = await inTurns(findByFileName(view, { words, limit, isFoundAlready: () => false }));
+    const rows = await findByFileName(view, { words, limit, isFoundAlready: () => false });
     return view.tracksAt(rows).map(({ title }) => title);
   }
 

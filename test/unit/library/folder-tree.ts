@@ -142,11 +142,13 @@ t.test('the tree is built on demand, and then follows the registers and the libr
   const { show, name, hold, hide, write, lines, seen, tree } = house(t);
   const one = file('One');
   const two = file('Two', { track: 2 });
-  show(DESK, 'Old/Deep', { a: one });
   show(DESK, 'Gone', { a: one });
-  t.match(seen, { reads: 0, changes: 2 });
+  t.match(seen, { reads: 0, changes: 1 });
 
-  seen.whileReading = () => hide(DESK, 'Gone');
+  seen.whileReading = () => {
+    hide(DESK, 'Gone');
+    name(DESK, 'Old/Deep', { a: one });
+  };
   t.strictSame(await lines(), ['/ 1', '/Old 1', '/Old/Deep 1 One'], 'a change during the first read');
 
   const { digest } = await tree.view();

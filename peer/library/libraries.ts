@@ -22,8 +22,9 @@ export interface LibraryRequest {
   /** The library that the request names. Default: all that the person may use. */
   readonly library?: number | undefined;
   readonly books?: LibraryScope['books'];
-  /** Whether the program picks the music. Named libraries then have to be asked for, unless the person has a limit. */
-  readonly isPick?: boolean | undefined;
+  /** Given if the program picks the music. Named libraries then have to be asked for, unless the person has a limit or
+   *  Music is empty, which would leave alarms and shuffle without a song. */
+  readonly pickFrom?: Library | undefined;
 }
 
 /** The libraries that need no setup. Picks have their own rules for when a book is welcome. */
@@ -37,10 +38,10 @@ export const SCOPES_MAX = 8;
 export function librariesCovered(
   { privacy }: Pick<People, 'privacy'>,
   profile: Profile | undefined,
-  { library, books, isPick }: LibraryRequest = {},
+  { library, books, pickFrom }: LibraryRequest = {},
 ): LibraryScope | undefined {
   const limit = profile && privacy.librariesOf(profile);
-  const usual = limit ?? (isPick ? BUILT_IN : undefined);
+  const usual = limit ?? (pickFrom && !namedLibrariesHaveAllMusic(pickFrom) ? BUILT_IN : undefined);
   const ids = library === undefined ? usual : [library].filter((id) => limit?.includes(id) ?? true);
   return ids || books ? { ids, books } : undefined;
 }
@@ -94,6 +95,9 @@ export const tracksApart: (library: Library) => ReadonlyMap<number, readonly num
   },
   update: (apart, changes, library) => placeTracks(apart, changedRows(changes), library),
 });
+
+const namedLibrariesHaveAllMusic = (library: Library): boolean =>
+  !library.named.isEmpty && tracksApart(library).size === library.size;
 
 /** @param track a listed track, rather than another encoding of one */
 export const librariesOfTrack = (library: Library, track: LibrarySong): readonly number[] =>

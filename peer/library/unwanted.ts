@@ -120,7 +120,7 @@ export function librariesToPickFrom(
   library: Library,
   seeds: readonly SongId[] = [],
 ): LibraryScope {
-  const usual = librariesCovered(people, profile, { isPick: true }) ?? {};
+  const usual = librariesCovered(people, profile, { pickFrom: library }) ?? {};
   if (library.named.isEmpty) return usual;
 
   const allowed = librariesCovered(people, profile)?.ids;

@@ -133,7 +133,7 @@ export class MoreSongs {
   /** Every song plays once before any plays again. Then the shuffle starts over in a new order. */
   async #library(profile: Profile, shuffle: LibraryShuffle): Promise<Extension> {
     const [library, isAvailable] = await Promise.all([this.#options.library(), this.#options.availability()]);
-    const request = { library: shuffle.library, isPick: true };
+    const request = { library: shuffle.library, pickFrom: library };
     const libraries = await this.#options.people((people) => librariesCovered(people, profile, request));
     const unwanted = await this.#options.people((people) => Unwanted.of(people, profile, library, { libraries }));
     const withBooks = hasOnlyBooks(library, libraries);

@@ -36,10 +36,11 @@ export const songListHandlers: Handlers<typeof songListRoutes> = {
 
   'GET /api/songs/ids': async (call) => {
     const { library, forShuffle, offset = 0 } = call.query;
-    const { songList } = await call.core.session();
+    const { catalog, songList } = await call.core.session();
     const query = await queryOf(call, call.query);
+    const pickFrom = await catalog.soFar();
     const libraries = forShuffle
-      ? await call.core.people((people) => librariesCovered(people, query.profile, { library, isPick: true }))
+      ? await call.core.people((people) => librariesCovered(people, query.profile, { library, pickFrom }))
       : query.libraries;
     return songList.ids({ ...query, libraries }, { limit: PLAYLIST_ITEMS_MAX, offset });
   },

@@ -266,6 +266,22 @@ t.test("mixes come from Music, or from a limited person's libraries", async (t) 
   t.strictSame((await anna.ask('GET /api/mixes', { query: { profile: 'Anna', library: KIDS } })).mixes, []);
 });
 
+t.test('a shuffle that names no library, as an alarm does, plays the others while Music is empty', async (t) => {
+  const mark = (name: string | null) => peer.core.marks.setLibrary(join(where.music, WORDS.music), name);
+  const sizeOfMusic = async () => (await anna.ask('GET /api/libraries')).libraries[0].songs;
+  await mark('Anna');
+  await until('Music is empty', SOON_MS, sizeOfMusic, (size) => size === 0);
+
+  const params = { person: 'Anna', id: contentId('bedroom') };
+  const source = { name: '07:00', href: '/alarms', isLibrary: true };
+  await anna.ask('POST /api/queues/:person/:id', { params, body: { songs: [], source, playing: false } });
+  t.match(librariesIn((await anna.ask('GET /api/queues/:person/:id', { params })).songs), /^(music ?)?(kids)?$/);
+  t.equal(librariesIn(await anna.ask('GET /api/songs/ids', { query: { forShuffle: true } })), ALL);
+
+  await mark(null);
+  await until('Music has its songs', SOON_MS, sizeOfMusic, (size) => size > 0);
+});
+
 t.test('the songs of a removed library return to Music, and a limit to it shows nothing', async (t) => {
   await markKids(null);
   for (const route of ['GET /api/albums', 'GET /api/artists', 'GET /api/songs', 'GET /api/genres'] as const) {

@@ -19,10 +19,14 @@ const SKIPS_MAX = 50;
 
 export const isEndless = ({ radio, library }: Source): boolean => radio !== undefined || library !== undefined;
 
+/** The id of the shown folder that a queue was started from. */
+export const folderOf = ({ href }: Pick<Source, 'href'>): string | undefined => /^\/folders\/([^/?#]+)/.exec(href)?.[1];
+
 export function sourceOf(source: NonNullable<QueueUpdate['source']>, now: WallClock): Source {
   const { name, href, radio, isLibrary, library } = source;
   return {
-    name: name.slice(0, QUEUE_SOURCE_NAME_CHARACTERS_MAX).toWellFormed(),
+    // A stored name would stay in the house after its folder was hidden.
+    name: folderOf(source) ? '' : name.slice(0, QUEUE_SOURCE_NAME_CHARACTERS_MAX).toWellFormed(),
     href,
     isShuffled: false,
     radio: radio && { from: radio, far: RADIO_FAR, skipped: [], since: now, isStale: false },

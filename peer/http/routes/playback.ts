@@ -1,10 +1,11 @@
 // Routes for remote control: the queues and the devices of the house.
 import assert from 'node:assert/strict';
-import type { DeviceJson, playbackRoutes, QueueUpdate } from '../../../lib/api/playback.ts';
+import type { DeviceJson, playbackRoutes, QueueSourceJson, QueueUpdate } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
+import { folderOf } from '../../playback/edit-queue.ts';
 import { checkDevicesCanPlay } from '../../playback/offline-speaker.ts';
 import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
@@ -31,6 +32,14 @@ async function queueNamed(caller: Caller, { person, id }: QueueName): Promise<Ho
   const queue = queues.find((one) => one.profile === profile && one.device === id);
   if (queue === undefined) throw new PeerError('NOT_FOUND', 'nothing has been played in that queue');
   return queue;
+}
+
+/** A queue doesn't store the name of its folder. It has no source while that is hidden or gone. */
+async function withFolderName(core: Core, source: QueueSourceJson): Promise<QueueSourceJson> {
+  const id = folderOf(source);
+  if (id === undefined) return source;
+  const folder = (await (await core.session()).folderTree.view()).find(id);
+  return folder ? { ...source, name: folder.name } : { ...source, name: '', href: '' };
 }
 
 /** Guests control only their own queues, on their own devices. @throws PeerError FORBIDDEN */
@@ -120,8 +129,11 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     return (await call.core.songs.getMany(queue.songs)).filter((song) => song !== null);
   },
 
-  'GET /api/queues/:person/:id/entries': async (call) =>
-    queuePageJson(call.core, await queueNamed(call, call.params), { ...call.query, viewer: await viewerOf(call) }),
+  'GET /api/queues/:person/:id/entries': async (call) => {
+    const queue = await queueNamed(call, call.params);
+    const page = await queuePageJson(call.core, queue, { ...call.query, viewer: await viewerOf(call) });
+    return { ...page, source: await withFolderName(call.core, page.source) };
+  },
 
   'POST /api/queues/:person/:id': (call) => written(changeQueue(call, call.params, call.body)),
 

@@ -69,20 +69,22 @@ export const libraryNames = defineKind({
     return {
       /** The libraries that are set on a computer, and the missing ones. */
       all: (): string[] => [...all().values()].flatMap((one) => nameInUse(one) ?? one.name ?? []).sort(),
-      /** The libraries that only a backup or a forgotten computer had. */
+      /** The libraries that only a backup, a forgotten computer or a lost folder had. */
       missing: (): string[] => missing().sort(),
       /** Also true of a library that was removed or dismissed. */
       wasEverKnown: (name: string): boolean => all().has(keyOf(name)),
       dismissMissing: (): Promise<Acknowledgement> => writer.write(missing().map(keyOf).map(deletion)),
-      /** Records which libraries have a folder on this computer. */
-      setOwn: (names: readonly string[]): Promise<void> =>
+      /** Records which libraries have a folder on this computer.
+       *  @param lost the libraries whose folder was renamed or deleted, which keep their names for the reminder */
+      setOwn: (names: readonly string[], lost: readonly string[] = []): Promise<void> =>
         writer.inTurn('library names', async () => {
           const wanted = new Map(names.map((name) => [keyOf(name), name]));
           const added = [...wanted].filter(([key, name]) => all().get(key)?.computers.get(writer.self) !== name);
           const removed = [...all()].filter(([key, { computers }]) => computers.has(writer.self) && !wanted.has(key));
+          const reminders = new Map(lost.map((name) => [keyOf(name), nameChange(name, false)]));
           const changes = [
             ...added.map(([, name]) => nameChange(name, true)),
-            ...removed.map(([key]) => deletion(key)),
+            ...removed.map(([key]) => reminders.get(key) ?? deletion(key)),
           ];
           if (changes.length > 0) await writer.note(changes);
         }),

@@ -2,6 +2,7 @@
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { contentId } from '../../../lib/ids.ts';
 import { SHOWN_FOLDER, SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
 import { m4a, wav } from '../../fixtures/audio.ts';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
@@ -34,7 +35,7 @@ const isShown = async ({ api }: Computer): Promise<boolean> => (await api.get('f
 /** Every register and log line of a computer, and its answers about the music. */
 async function knownTo(one: Computer): Promise<string> {
   const texts = [JSON.stringify(one.events)];
-  for await (const operations of (await storeOf(one)).registers('holding/'))
+  for await (const operations of (await storeOf(one)).registers(''))
     texts.push(...operations.map(({ key, value }) => key + Buffer.from(value ?? []).toString('latin1')));
 
   const { songs } = await one.api.get('songs');
@@ -61,8 +62,15 @@ t.test('another computer has names only while their folder is shown', async (t) 
   t.notMatch(await knownTo(laptop), desk.music, 'the path to the music folder stays private');
   t.match((await desk.run('folders')).stdout, /\(shown\)\n {2}.*Zq-small \(library: Bed time\)/);
 
+  const [{ id, name }] = (await laptop.api.get('tree')).folders;
+  const songs = (await laptop.api.get(`tree/songs?folder=${id}`)).songs.map((song: any) => song.id);
+  const queue = `queues/Anna/${contentId('phone')}`;
+  await laptop.api.post(queue, { songs, source: { name, href: `/folders/${id}` }, playing: false });
+  t.equal((await laptop.api.get(`${queue}/entries`)).source.name, 'Zq-small');
+
   await desk.run('folders', 'hide', desk.music);
   await settled(desk, laptop);
+  t.notMatch(JSON.stringify(await laptop.api.get(`${queue}/entries`)), SECRET, 'a queue loses the name');
   t.notMatch(await knownTo(laptop), SECRET, 'hiding clears them');
   t.notMatch(JSON.stringify(events), SECRET);
 
@@ -112,6 +120,16 @@ t.test('bad input is refused, and renaming, moving and retagging keep likes and 
   t.strictSame(await librarySizesIn(await storeOf(desk)), { Kids: 1 });
   t.strictSame((await api.get('stars/ids?profile=Anna')).songs, [id]);
   t.match(JSON.stringify(await api.get('bookmarks?profile=Anna')), '"positionMs":120000');
+
+  const missing = async () => (await api.get('status')).missingLibraries;
+  for (const [from, to, expected] of [
+    [small, `${small}er`, ['Kids']],
+    [`${small}er`, small, undefined],
+  ] as const) {
+    await rename(from, to);
+    await api.post('folders/rescan', {});
+    t.strictSame(...(await eventually(missing, expected)), "House names a library while its folder's path is gone");
+  }
 
   await rm(small, { recursive: true });
   t.notMatch(await api.post('folders/library', { path: small, name: null }), [{ libraries: Array }]);

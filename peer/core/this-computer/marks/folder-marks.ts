@@ -2,21 +2,25 @@
 import { join } from 'node:path';
 import type { FolderJson } from '../../../../lib/api/computer.ts';
 import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
+import type { Task } from '../../../../lib/async/task.ts';
 import { PeerError } from '../../../../lib/errors.ts';
 import { LIBRARY_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { isNamedLibrary, libraryIdOf } from '../../../../lib/music/libraries.ts';
 import { displayPath } from '../../../../lib/system/path-bytes.ts';
-import type { Clock } from '../../../../lib/time.ts';
+import type { Clock, Millis } from '../../../../lib/time.ts';
 import { typedName, visibleForm } from '../../../../lib/typed-names.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
-import { lookUpRealPath } from '../../../../storage/gate/look-up.ts';
+import { lookUpFolder, lookUpRealPath } from '../../../../storage/gate/look-up.ts';
 import type { Session } from '../../session/session.ts';
-import type { MarkSettings } from '../../settings/settings-format.ts';
+import type { LibraryMark, MarkSettings } from '../../settings/settings-format.ts';
 import type { Settings } from '../../settings/settings.ts';
 import { fullPath, readFolder } from '../folder-browser.ts';
 import { FolderAnnouncer } from './announcer.ts';
 import { audienceOf, isSameAudience } from './audience.ts';
 import { isAtOrBelow, type Marks, nearest } from './directory-registers.ts';
+
+const NAMES_DELAY_MS: Millis = 1_000;
+const NAMES_RETRY_MS: Millis = 30_000;
 
 export interface FolderMarksOptions {
   readonly settings: Pick<Settings, 'areOneHouse' | 'marks' | 'saveMarks' | 'token'>;
@@ -38,18 +42,28 @@ function libraryName(typed: string): string {
 export class FolderMarks {
   readonly #options: FolderMarksOptions;
   readonly #queue = new SerialQueue();
+  readonly #namesQueue = new SerialQueue();
   #announcer: FolderAnnouncer | undefined;
+  #namesTask: Task | undefined;
 
   constructor(options: FolderMarksOptions) {
     this.#options = options;
-    options.files.onChange((_, paths) => this.#announcer?.filesChanged(paths));
+    options.files.onChange((_, paths) => {
+      this.#announcer?.filesChanged(paths);
+      const isChanged = (library: LibraryMark): boolean => paths.some((path) => isAtOrBelow(path, library.path));
+      if (options.settings.marks.libraries?.some(isChanged)) this.#namesTask?.request();
+    });
   }
 
   subscribeTo(session: Session): void {
+    const onError = session.trouble("cannot record the libraries' names");
+    const options = { delayMs: NAMES_DELAY_MS, retryMs: NAMES_RETRY_MS, onError };
+    this.#namesTask = session.tasks.add('library names', options, () => this.#recordLibraryNames(session));
+
     const marks = async (): Promise<Marks> => {
       const settled = await this.#queue.run(() => this.#settle(session));
       // Hiding names must not wait for the user data to load.
-      this.#recordLibraryNames(session).catch(session.trouble("cannot record the libraries' names"));
+      this.#recordLibraryNames(session).catch(onError);
       return settled;
     };
     const announcer = new FolderAnnouncer({ ...this.#options, session, marks });
@@ -123,7 +137,19 @@ export class FolderMarks {
 
   /** The names are user data, so that backups have them. */
   #recordLibraryNames({ people }: Session): Promise<void> {
-    return people.libraryNames.setOwn((this.#options.settings.marks.libraries ?? []).map(({ name }) => name));
+    return this.#namesQueue.run(async () => {
+      const present: string[] = [];
+      const lost: string[] = [];
+      for (const { path, name } of this.#options.settings.marks.libraries ?? [])
+        ((await this.#isLost(path)) ? lost : present).push(name);
+      await people.libraryNames.setOwn(present, lost);
+    });
+  }
+
+  /** Whether a folder was renamed, moved or deleted. The songs on an unplugged disk stay known, so it isn't lost. */
+  async #isLost(folder: string): Promise<boolean> {
+    const { done } = await this.#options.files.songsIn(folder, { isDeep: true }).next();
+    return done === true && (await lookUpFolder(folder)) === undefined;
   }
 
   /** Drops the marks that no longer count, and returns the others. */

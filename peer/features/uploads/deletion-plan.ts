@@ -6,6 +6,7 @@ import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { ctimeChange, looksUntouched } from '../../../storage/files/file-times.ts';
 import { hashOfFile } from '../../../storage/files/read-hashes.ts';
 import { isOriginal, isReadError, type Original } from '../../../storage/files/verify-original.ts';
+import type { Library } from '../../../storage/library/library.ts';
 import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
 import { Obstacle } from '../../recovery/outcome.ts';
 import { checkWritable } from '../../recovery/writable-folder.ts';
@@ -28,10 +29,12 @@ export async function checkFoldersOf(paths: readonly string[], music: Music): Pr
 }
 
 /** Only a path at which the scanner knows that very file is accepted, so a request can't name anything else. */
-async function scannedFileOf({ file: id, path }: ChosenFile, music: Music): Promise<Original> {
+async function scannedFileOf({ file: id, path }: ChosenFile, music: Music, library: Library): Promise<Original> {
   const file = await music.files.get(path);
   if (!isOriginal(file) || file.description.file !== id) throw new Obstacle('changed');
-  if (file.cue?.tracks.length) throw new Obstacle('cue-track');
+  // A book has a cue sheet only for its chapters, and is one song.
+  const isOneSong = !file.cue?.tracks.length || library.entry(file.description.song)?.is('image') === false;
+  if (!isOneSong) throw new Obstacle('cue-track');
   if (music.foldersInBackups.stillHas(file.path, { isLeftOut: true })) throw new Obstacle('in-backup');
   return file;
 }
@@ -62,10 +65,14 @@ async function describe(file: Original): Promise<TrashFile> {
 }
 
 /** @throws Obstacle if any of the files can't be deleted, and the system's errors */
-export async function planDeletion(chosen: readonly ChosenFile[], music: Music): Promise<FileDeletion> {
+export async function planDeletion(
+  chosen: readonly ChosenFile[],
+  { core, music }: UploadContext,
+): Promise<FileDeletion> {
+  const library = await (await core.session()).catalog.library();
   const files = new Map<string, Original>();
   for (const each of chosen) {
-    const file = await scannedFileOf(each, music);
+    const file = await scannedFileOf(each, music, library);
     files.set(file.path, file);
   }
   await checkFoldersOf([...files.keys()], music);

@@ -154,7 +154,7 @@ export class UndoneUploads {
   /** Moves files that a person has chosen to the trash. @throws Obstacle, and the system's errors */
   deleteFiles(chosen: readonly ChosenFile[]): Promise<Outcome> {
     return this.#change(async (inbox) => {
-      const deletion = await planDeletion(chosen, this.#options.context.music);
+      const deletion = await planDeletion(chosen, this.#options.context);
       // The record is saved before the copies are made, so that those that a crash leaves can be told from others.
       await inbox.addDeletion(deletion);
       return outcomeOf(await this.#moveToTrash(deletion, deletion.results), deletion.results.length);

@@ -7,7 +7,7 @@ import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
-import { flac } from '../../fixtures/audio.ts';
+import { flac, m4a } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import {
   filesOf,
@@ -27,7 +27,7 @@ import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import type { DiskState } from '../../fixtures/faults/kill-points.ts';
-import { cueSheet } from '../../fixtures/music/cue.ts';
+import { bookSheet, cueSheet } from '../../fixtures/music/cue.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
@@ -139,6 +139,23 @@ t.test('nothing is deleted unless all the files can be', ON_LINUX, async (t) => 
 
   await fs.appendFile(two.path as string, 'edited');
   t.match(await remove(nas, [two]), stoppedBy('changed'));
+});
+
+t.test('a book with a cue sheet is one file in the trash, and returns with its chapters', async (t) => {
+  const book = { 'Gale.m4b': m4a({ seconds: 70 }), 'Gale.cue': bookSheet('Gale.m4b', ['Calm', 'Storm']) };
+  const folders = await homeWith(t, book);
+  const nas = await computer(t, 'nas', folders);
+  const [{ id } = {}] = await nas.api.album('Gale', 1, 'm4a');
+  const before = await hashesIn(folders.music);
+
+  t.match(await remove(nas, await filesOf(nas)), { state: 'done', songs: 1 });
+  await waitForSongs(nas, 0);
+  t.match(await trashOf(nas), { length: 1, 0: { title: 'Gale', deletedFile: { song: id } } });
+
+  await putBack(nas, await trashOf(nas));
+  t.strictSame(await hashesIn(folders.music), before);
+  await waitForSongs(nas, 1);
+  t.match((await nas.api.get(`songs/${id}`)).chapters, [{ title: 'Calm' }, { title: 'Storm' }]);
 });
 
 t.test('a file in a backup is refused', async (t) => {

@@ -137,15 +137,15 @@ export class Trash {
 
   /** Whether the file of an undone upload has neither expired nor been emptied. The first call starts its 30 days. */
   keepsUndone({ song, file }: { readonly song: SongId; readonly file: FileId }, undoneAtMs: WallClock): boolean {
-    const { catalog, seen } = this.#options;
+    const { catalog, seen, self } = this.#options;
     const name = `undone:${undoneAtMs}`;
     seen.add(name, { isNews: true });
     const records = catalog.current ? recordsOf(catalog.current, song) : [];
 
-    // Only the emptying of a deletion since the undo counts, because the same file may have been deleted before.
-    const isEmptied = records.some(
-      (one) => one.file === file && one.goneAtMs >= undoneAtMs && this.#emptyings.has(one),
-    );
+    // Only this computer's deletion since the undo counts. The same file may have been deleted before, or elsewhere.
+    const isEmptied = records
+      .filter((one) => one.file === file && one.goneAtMs >= undoneAtMs)
+      .some((one) => this.#emptyings.deletersOf(one).includes(self) && this.#emptyings.has(one));
     return !isEmptied && seen.timeOf(name, this.#options.clock.wall()).ageMs < TRASH_KEPT_MS;
   }
 

@@ -194,6 +194,26 @@ t.test('other computers list a deleted file without its path, and put it back, b
   );
 });
 
+t.test("in an open house, emptying one computer's trash leaves the same file in another's", async (t) => {
+  const files = { 'One.flac': song('One') };
+  const nas = await computer(t, 'nas', await homeWith(t, files), { cacheBytes: 0 });
+  const laptop = await computer(t, 'laptop', await homeWith(t, files), { cacheBytes: 0 });
+  const before = await hashesIn(nas.music);
+  await eventually(async () => (await filesOf(laptop)).length, 2);
+
+  await remove(nas, await filesOf(nas, 'One.flac'));
+  await eventually(async () => (await filesOf(laptop)).length, 1);
+  await remove(laptop, await filesOf(laptop, 'One.flac'));
+  for (const each of [nas, laptop]) await waitForSongs(each, 0);
+  await eventually(async () => (await trashOf(laptop)).length, 2);
+
+  t.match(await laptop.run('empty-trash'), { stdout: /Removed 1 song.*deleted on nas/ });
+  await settled(nas, laptop);
+  await nas.peer.features.uploads.uploads.undone.sweep();
+  t.match(await putBack(nas, await trashOf(nas)), { state: 'done', songs: 1 });
+  t.strictSame([await hashesIn(nas.music), await keptIn(laptop)], [before, []]);
+});
+
 t.test('at every step, a file is in its folder or has a whole copy that the journal names', async (t) => {
   const { songs, deleting, returning, checkRestartFrom } = await recordSteps(t);
   const isSafe = (state: DiskState, [name, contents]: [string, Buffer]): boolean => {

@@ -1,6 +1,7 @@
 // Shown folders in the API, in searches and in music apps, on a computer that doesn't have the music.
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { SubsonicAPI } from 'subsonic-api';
 import t from 'tap';
 import { libraryIdOf, MUSIC } from '../../../lib/music/libraries.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
@@ -11,7 +12,6 @@ import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
-const CLIENT_LIBRARY = 'subsonic-api';
 const LIVE = { ARTIST: 'Nora', ALBUM: 'Live' };
 const SHOWN = {
   'Bootlegs/1977/10 matrix.flac': { ...LIVE, TITLE: 'Encore', TRACKNUMBER: '1' },
@@ -118,7 +118,6 @@ t.test('shown folders', async (t) => {
   });
 
   await t.test('lead a real client library to every song, in each music folder', async (t) => {
-    const { SubsonicAPI } = await import(CLIENT_LIBRARY);
     const [password] = await laptop.core.appPasswords();
     const client = new SubsonicAPI({ url: laptop.httpUrl, auth: { username: 'Anna', password } });
 

@@ -5,7 +5,7 @@ import { profile } from './api/session.ts';
 import { afterLongPress } from './components/long-press.ts';
 import { type MenuItem, openMenu } from './components/menu.tsx';
 import { showError } from './components/toast.tsx';
-import { inLibrary } from './state/library/chosen-library.ts';
+import { inLibrary } from './api/chosen-library.ts';
 import { albumMenu } from './pages/library/album.tsx';
 import { folderMenu } from './pages/library/folder-actions.ts';
 import { playlistMenu } from './pages/playlists/playlist-menu.ts';

@@ -19,9 +19,9 @@ export async function songData<T>(core: Core, read: (people: People) => T): Prom
 
 export const written = async (write: Promise<Acknowledgement>): Promise<WrittenJson> => ({ acknowledged: await write });
 
-/** @throws PeerError NOT_FOUND for null */
-export function found<T>(value: T | null, what: string): T {
-  if (value === null) throw new PeerError('NOT_FOUND', `there is no such ${what}`);
+/** @throws PeerError NOT_FOUND if there is no value */
+export function found<T>(value: T | null | undefined, what: string): T {
+  if (value === null || value === undefined) throw new PeerError('NOT_FOUND', `there is no such ${what}`);
   return value;
 }
 

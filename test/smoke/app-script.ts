@@ -33,8 +33,9 @@ t.test('part of the app, the small player of 0.4 and a login page don’t replac
   t.equal((await fetchApp('old')).etag, 'new');
 });
 
-t.test('the app fits into the smallest quota, and never takes the last room for unsent plays', async (t) => {
-  const roomy = storageWith({ 'offline-player': 'old', unsent: 'x'.repeat(1_000_000) });
+t.test('the app fits into half of the smallest quota, and never takes the last room for unsent plays', async (t) => {
+  // With the reserve of 500,000 characters, this fills the other half.
+  const roomy = storageWith({ 'offline-player': 'old', unsent: 'x'.repeat(QUOTA_CHARACTERS / 2 - 500_000) });
   replaceApp({ script });
   t.ok(JSON.parse(roomy.get('offline-player')!).script === script);
   t.strictSame([...roomy.keys()], ['offline-player', 'unsent']);

@@ -9,7 +9,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { FILE_STEM_BYTES_MAX } from '../../../lib/limits.ts';
 import { disposition, goneSignal } from '../audio.ts';
-import { found } from './browsing.ts';
+import { found } from '../shared.ts';
 import type { Call } from './endpoint.ts';
 
 export interface Archive {

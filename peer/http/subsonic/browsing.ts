@@ -19,16 +19,12 @@ import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs
 import { allowedLibraries, FOLDER, musicFolders } from './music-folders.ts';
 import { Written } from './format/written.ts';
 import { rankedSongs } from '../routes/library.ts';
+import { found } from '../shared.ts';
 
 /** Articles that the order of names leaves out. */
 const IGNORED_ARTICLES = 'The El La Los Las Le Les';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, offset: 0 };
 const TOP_SONGS = 50;
-
-export const found = <T>(value: T | null | undefined, what: string): T => {
-  if (value === null || value === undefined) throw new PeerError('NOT_FOUND', `there is no such ${what}`);
-  return value;
-};
 
 async function artistsOfAlbums(call: Call, libraries: LibraryScope | undefined): Promise<ArtistJson[]> {
   const { library, catalog } = await call.peer.session();

@@ -9,7 +9,7 @@ import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './response.ts';
 import { sendArchive } from './archive.ts';
-import { found } from './browsing.ts';
+import { found } from '../shared.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { archiveOf, coverOfFolder, isFolderId } from './folders.ts';
 import { playlistIdOf, songIdOf, parseSubsonicId, toSubsonicCoverId } from './ids.ts';

@@ -24,7 +24,7 @@ import type { Original, Requester } from '../../streaming/transcoding/transcoder
 import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf, waitsForFile } from '../transcoded-audio.ts';
 import { Refusal } from './response.ts';
-import { found } from './browsing.ts';
+import { found } from '../shared.ts';
 import { decisionOf, targetOfDecision } from './decision.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';

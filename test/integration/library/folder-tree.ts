@@ -118,18 +118,18 @@ t.test('shown folders', async (t) => {
   });
 
   await t.test('lead a real client library to every song, in each music folder', async (t) => {
-    const [password] = await laptop.core.appPasswords();
+    const [password = ''] = await laptop.core.appPasswords();
     const client = new SubsonicAPI({ url: laptop.httpUrl, auth: { username: 'Anna', password } });
 
     async function walk({ id, name, title }: any, parentId: string): Promise<string[]> {
       const { directory } = await client.getMusicDirectory({ id });
       if (id.startsWith('fo-')) t.equal(directory.parent, parentId);
       const paths: string[] = [];
-      for (const child of directory.child) paths.push(...(child.isDir ? await walk(child, id) : [child.title]));
+      for (const child of directory.child ?? []) paths.push(...(child.isDir ? await walk(child, id) : [child.title]));
       return paths.map((path) => `${title ?? name}/${path}`);
     }
     async function walkIndex(musicFolderId?: number): Promise<string[]> {
-      const { index, child = [] } = (await client.getIndexes({ musicFolderId })).indexes;
+      const { index = [], child = [] } = (await client.getIndexes({ musicFolderId })).indexes;
       const paths = titlesOf(child);
       for (const folder of index.flatMap(({ artist }: any) => artist))
         paths.push(...(await walk(folder, String(musicFolderId ?? 0))));
@@ -142,7 +142,7 @@ t.test('shown folders', async (t) => {
     t.strictSame((await walk({ id: '0', name: '' }, '')).sort(), all.map((path) => `/${path}`).sort());
 
     const byName: Record<string, string[]> = {};
-    for (const { id, name } of (await client.getMusicFolders()).musicFolders.musicFolder) {
+    for (const { id, name = '' } of (await client.getMusicFolders()).musicFolders.musicFolder ?? []) {
       byName[name] = await walkIndex(id);
       t.equal((await walk({ id: String(id), name }, '')).length, byName[name].length, `from the top of ${name}`);
     }

@@ -24,7 +24,8 @@ for (const n of [1, 2]) {
   put(`Saved/Laugh Hour/${n}`, { TITLE: `Joke ${n}`, ALBUM: 'Laugh Hour', GENRE: 'Comedy', PODCAST: 1 });
 
   for (const TRACKNUMBER of [1, 2]) {
-    const [TITLE, name] = [`${n}.${TRACKNUMBER}`, `S${n}E${TRACKNUMBER}`];
+    const TITLE = `${n}.${TRACKNUMBER}`;
+    const name = `S${n}E${TRACKNUMBER}`;
     put(`Audiobooks/The Ford/${n}/0${TRACKNUMBER}`, { TITLE: `Ford ${TITLE}`, ALBUM: 'The Ford', TRACKNUMBER });
     const DATE = `202${n}-0${TRACKNUMBER}-05`;
     put(`Podcasts/Seasons/${name}`, { TITLE: `Talk ${TITLE}`, ALBUM: 'Two Seasons', TRACKNUMBER, DATE });

@@ -49,6 +49,7 @@ function hallWith(holders: Holders, roll: Roll): { eviction: Eviction; deleted: 
   const library = {
     holders: { audiosOf: () => [SONG], copiesOf: () => holders.copiers.map((peer) => ({ peer, files: ['file'] })) },
     entriesOf: () => [{ id: SONG, is: () => false }],
+    cueTracksOf: () => [],
     recordings: { playable: () => undefined },
   };
 

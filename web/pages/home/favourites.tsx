@@ -5,7 +5,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { charts as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import '../../components/lists/long-list.css';
 import '../../widgets/song-list/drag.css';
 import '../../widgets/song-list/row.css';

@@ -23,7 +23,7 @@ import './home.css';
 import { othersListening, ListeningNow } from './listening-now.tsx';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { showError } from '../../components/toast.tsx';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { NewSongs } from './new-songs.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';

@@ -3,7 +3,7 @@ import { ErrorBoundary, lazy } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
 import { home as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 
 const loadList = lazyModule(() => import('../../widgets/song-list/song-list.tsx'));
 const SongList = lazy(() => loadList().then((module) => module.SongList));

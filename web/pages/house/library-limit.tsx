@@ -10,7 +10,7 @@ import { showToast } from '../../components/toast.tsx';
 import { people as words } from '../../locales/later-texts.ts';
 import { libraries } from '../../state/library/libraries.ts';
 import { PersonForm } from '../../widgets/accounts/person-sheets.tsx';
-import { libraryName } from '../../widgets/library/library-name.ts';
+import { libraryName } from '../../state/library/library-name.ts';
 
 export function LibraryLimitSheet({ user }: { readonly user: UserJson }): VNode {
   const offered = libraries.value.map(({ name }) => name);

@@ -30,7 +30,7 @@ import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AppList } from '../../widgets/accounts/app-list.tsx';
 import { rankOf } from '../../widgets/accounts/me.tsx';
-import { limitText } from '../../widgets/library/library-name.ts';
+import { limitText } from '../../state/library/library-name.ts';
 import { LibraryLimitSheet } from './library-limit.tsx';
 
 interface RowProps {

@@ -12,7 +12,7 @@ import { withQuery } from '../../components/navigate.ts';
 import { containsWords } from '../../components/search-matches.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { browse as words, genrePages } from '../../locales/later-texts.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import './genre.css';
 
 type Filter = 'genre' | 'decade';

@@ -13,7 +13,7 @@ import type { Topic } from '../../api/live.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 
 export interface Choice {
   /** Words that names have to contain. */

@@ -13,7 +13,7 @@ import { NoMatches } from '../../components/no-matches.tsx';
 import { artistPage, browse as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { type LoadSongs, playAll } from '../../state/library/paged-songs.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { PagedSongList } from '../../widgets/song-list/paged-song-list.tsx';
 import { useChoice } from './choice.ts';

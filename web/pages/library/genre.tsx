@@ -20,7 +20,7 @@ import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words, search } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './genre.css';

@@ -4,7 +4,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { GenreCards } from '../../widgets/library/genre-cards.tsx';
 
 /** The most that one response holds. */

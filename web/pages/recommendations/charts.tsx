@@ -6,7 +6,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { LoadError } from '../../components/empty-state.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { charts as words, common } from '../../locales/texts.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { ChartSongs, Listeners } from '../../widgets/recommendations/chart-songs.tsx';
 import { monthsAgo, PeriodSelect, yearsAgo } from '../../widgets/recommendations/period-select.tsx';
 

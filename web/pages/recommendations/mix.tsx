@@ -26,7 +26,7 @@ import { downloader } from '../../state/downloads/downloads.ts';
 import { storedMix } from '../../state/downloads/library/mixes.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { headingClass } from '../../components/names.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { usePageTint } from '../../widgets/library/cover-color.ts';
 
 const Basis = ({ mix, described }: MixJson) => (

@@ -5,7 +5,7 @@ import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Switch } from '../../components/forms/switch.tsx';
 import { people as words } from '../../locales/later-texts.ts';
-import { limitText } from '../../widgets/library/library-name.ts';
+import { limitText } from '../../state/library/library-name.ts';
 
 export function OwnLibraryLimit(): VNode | null {
   const query = { profile: profile.value };

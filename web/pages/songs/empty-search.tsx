@@ -6,7 +6,7 @@ import { common } from '../../locales/texts.ts';
 import { searchFor } from '../../widgets/layout/search-query.ts';
 import { clearSearches, recentSearches } from './recent-searches.ts';
 import { genrePages, search as words } from '../../locales/later-texts.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { GenreCards } from '../../widgets/library/genre-cards.tsx';
 
 const GENRES = 24;

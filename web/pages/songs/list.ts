@@ -9,7 +9,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 
 type SongsQuery = QueryOf<'GET /api/songs'>;
 export type Order = NonNullable<SongsQuery['order']>;

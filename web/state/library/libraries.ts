@@ -7,7 +7,7 @@ import { isFromDownloads } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
-import { chosenLibrary, storedName } from './chosen-library.ts';
+import { chosenLibrary, storedName } from '../../api/chosen-library.ts';
 
 export const libraries = signal<readonly LibraryJson[]>([]);
 

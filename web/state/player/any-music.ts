@@ -7,7 +7,7 @@ import { currentOf } from './queue.ts';
 import { hasDownloads, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { latestChoice, playEndless, playSongs, toggle } from './player.ts';
 import { player as words } from '../../locales/texts.ts';
-import { chosenLibrary, inLibrary } from '../library/chosen-library.ts';
+import { chosenLibrary, inLibrary } from '../../api/chosen-library.ts';
 
 export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0 || hasDownloads();
 

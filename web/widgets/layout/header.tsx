@@ -22,13 +22,13 @@ import {
 import { downloaded } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { chosenLibrary, inLibrary } from '../../state/library/chosen-library.ts';
+import { chosenLibrary, inLibrary } from '../../api/chosen-library.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
-const loadBrowse = lazyModule(() => import('../library/browse-button.tsx'));
+const loadBrowse = lazyModule(() => import('./browse-button.tsx'));
 const BrowseButton = lazy(() => loadBrowse().then((module) => module.BrowseButton));
-const loadChoice = lazyModule(() => import('../library/library-choice.tsx'));
+const loadChoice = lazyModule(() => import('./library-choice.tsx'));
 const LibraryChoice = lazy(() => loadChoice().then((module) => module.LibraryChoice));
 
 export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;

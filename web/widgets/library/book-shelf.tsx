@@ -6,7 +6,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { common, home } from '../../locales/texts.ts';
 import { listeningMs } from '../../state/library/book-progress.ts';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { AlbumTile } from './album-tile.tsx';
 import './book-shelf.css';
 

@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { type MenuItem, openMenu, usableItems } from '../../components/menu.tsx';
 import { downloads, lists as words } from '../../locales/later-texts.ts';
 import { useDownloadedOnly } from '../layout/places.ts';
-import { BrowseButton } from './browse-button.tsx';
+import { BrowseButton } from '../layout/browse-button.tsx';
 
 interface LibraryBarProps {
   readonly title: string;

@@ -8,7 +8,7 @@ import { ArchedWindow } from '../playlists/arched-window.tsx';
 import './mixes-shelf.css';
 import { mixes as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { inLibrary } from '../../state/library/chosen-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 
 type Mix = MixesJson['mixes'][number];
 

@@ -1,11 +1,11 @@
 // The library that this browser shows its listener. It applies from the first request on, so that other music doesn't
 // flash up. libraries.ts, which loads later, keeps it valid.
 import { effect, signal } from '@preact/signals';
-import type { LibraryJson } from '../../../lib/api/library.ts';
-import type { BOOKS } from '../../../lib/music/libraries.ts';
-import { isFromDownloads } from '../../api/offline.ts';
-import { permanentName } from '../../api/session.ts';
-import { storedJson } from '../../api/stored.ts';
+import type { LibraryJson } from '../../lib/api/library.ts';
+import type { BOOKS } from '../../lib/music/libraries.ts';
+import { isFromDownloads } from './offline.ts';
+import { permanentName } from './session.ts';
+import { storedJson } from './stored.ts';
 
 /** Importing the value would add its module to the first page. */
 const BOOKS_ID: typeof BOOKS = 2;

@@ -1,12 +1,13 @@
 // Shows and changes the chosen library, above every page that it applies to.
 import type { VNode } from 'preact';
 import { useLocation } from 'preact-iso';
+import { isFromDownloads } from '../../api/offline.ts';
 import { people as words } from '../../locales/later-texts.ts';
-import { chosenLibrary } from '../../state/library/chosen-library.ts';
+import { chosenLibrary } from '../../api/chosen-library.ts';
 import { chooseLibrary, offeredLibraries } from '../../state/library/libraries.ts';
-import { useListsDownloads } from './filters.ts';
 import './library-choice.css';
-import { libraryName } from './library-name.ts';
+import { libraryName } from '../../state/library/library-name.ts';
+import { useDownloadedOnly } from './places.ts';
 
 const PAGES = /^\/(|albums|artists|songs|charts|(genres|decades|composers|mixes)(\/.+)?)$/;
 
@@ -14,7 +15,7 @@ export function LibraryChoice(): VNode | null {
   const { path, query } = useLocation();
   // A search covers all libraries, but its page lists the genres until something is typed.
   const applies = PAGES.test(path) || (path === '/search' && !query['q']);
-  if (useListsDownloads() || !applies || offeredLibraries.value.length === 0) return null;
+  if (useDownloadedOnly() || isFromDownloads.value || !applies || offeredLibraries.value.length === 0) return null;
   return (
     <div class="library-choice">
       <select

@@ -1,14 +1,14 @@
 // Lists the files of songs in the computers' music folders, with as much of their paths as the caller may see.
-import type { SongFileJson } from '../../lib/api/songs.ts';
-import { groupBy } from '../../lib/collections/group-by.ts';
-import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
-import { sizeOf } from '../../lib/music/song.ts';
-import { displayPath } from '../../lib/system/path-bytes.ts';
-import type { FileStore } from '../../storage/file-store.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { OriginalFile } from '../../storage/library/table/holder-table.ts';
-import type { Members } from '../members/members.ts';
-import type { FolderTree, ShownPath } from './folders/folder-tree.ts';
+import type { SongFileJson } from '../../../lib/api/songs.ts';
+import { groupBy } from '../../../lib/collections/group-by.ts';
+import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
+import { sizeOf } from '../../../lib/music/song.ts';
+import { displayPath } from '../../../lib/system/path-bytes.ts';
+import type { FileStore } from '../../../storage/file-store.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { OriginalFile } from '../../../storage/library/table/holder-table.ts';
+import type { Members } from '../../members/members.ts';
+import type { FolderTree, ShownPath } from './folder-tree.ts';
 
 interface SongFilesSession {
   readonly catalog: Pick<Catalog, 'library'>;

@@ -57,6 +57,18 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await page.goto(`${peer.httpUrl}/books`);
   t.strictSame(...(await albumsOn(page, ['The Long Walk'])));
 
+  // What a search finds in another library opens whole.
+  for (const [words, link, albums] of [
+    ['rock', '.found-genres a', ROCK],
+    ['70s', '.best a[href^="/decades"]', ['Granite']],
+  ] as const) {
+    await page.goto(`${peer.httpUrl}/search?q=${words}`);
+    await page.locator(link).click();
+    await page.locator('h1.huge').waitFor();
+    t.strictSame(...(await albumsOn(page, albums)), words);
+    t.equal(await choiceOn(page).count(), 0);
+  }
+
   const guest = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Gast', password: PASSWORD });
   t.strictSame(...(await albumsOn(guest, ROCK)));
   await page.locator('.side-house').click();

@@ -6,6 +6,7 @@ import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { genrePages as words, lists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { inAllLibraries, useAllLibraries } from '../../state/library/all-libraries.ts';
 import { shuffleAlbums, useDecadeAlbums } from '../../state/library/decades.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withYear } from './albums.tsx';
@@ -14,11 +15,13 @@ import { PlayButton } from '../../widgets/library/play-button.tsx';
 export function Decade(): VNode {
   const { id: year = '' } = useRoute().params;
   const decade = [Number(year)].find(isDecade);
-  const { value: albums, error } = useDecadeAlbums(decade);
+  const coversAll = useAllLibraries();
+  const { value: albums, error } = useDecadeAlbums(decade, coversAll);
   if (!decade || albums?.length === 0) return <EmptyList title={lists.noAlbums} text={lists.noAlbumsMore} />;
   if (!albums) return error ? <LoadError error={error} /> : <div aria-busy="true" />;
 
-  const source = { name: words.decade(decade), href: `/decades/${decade}` };
+  const href = `/decades/${decade}`;
+  const source = { name: words.decade(decade), href: coversAll ? inAllLibraries(href) : href };
   return (
     <>
       <section>

@@ -12,6 +12,7 @@ import { openMenu } from '../../components/menu.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
 import { withQuery } from '../../components/navigate.ts';
+import { inAllLibraries, useAllLibraries } from '../../state/library/all-libraries.ts';
 import { shuffleAlbums } from '../../state/library/decades.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
@@ -35,19 +36,25 @@ const SHOWN_SONGS = 100;
 /** The maximum number of related genres that are shown. */
 const NEXT = 8;
 
+interface Scope {
+  readonly library?: number;
+}
+
 /** Plays songs from anywhere in the genre. */
-function play({ id, songs }: GenreJson, source: Source): Promise<void> {
+function play({ id, songs }: GenreJson, source: Source, scope: Scope): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
   const from = (first: number) =>
-    api('GET /api/genres/:id/songs', { params: { id }, query: inLibrary({ limit: SONGS, offset: first }) });
+    api('GET /api/genres/:id/songs', { params: { id }, query: { ...scope, limit: SONGS, offset: first } });
   // The answer may come from the downloads, which have fewer songs.
   const coming = from(offset).then((tracks) => (tracks.songs.length === 0 && offset > 0 ? from(0) : tracks));
   return playWhenLoaded(coming.then((tracks) => inRandomOrder(tracks.songs, source)));
 }
 
 /** The address of a genre's page. The decade is part of it, so that Back and the player's link return to it. */
-const hrefOf = (id: string, decade: number | undefined): string =>
-  withQuery(`/genres/${id}`, { decade: decade?.toString() });
+function hrefOf(id: string, decade: number | undefined, coversAll: boolean): string {
+  const href = withQuery(`/genres/${id}`, { decade: decade?.toString() });
+  return coversAll ? inAllLibraries(href) : href;
+}
 
 interface DecadesProps {
   readonly decades: readonly number[];
@@ -96,11 +103,17 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
   );
 }
 
-function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly source: Source }) {
+interface LooseSongsProps {
+  readonly genre: GenreJson;
+  readonly source: Source;
+  readonly scope: Scope;
+}
+
+function LooseSongs({ genre, source, scope }: LooseSongsProps) {
   const songs =
     useQuery('GET /api/genres/:id/songs', {
       params: { id: genre.id },
-      query: inLibrary({ limit: SHOWN_SONGS, offset: 0 }),
+      query: { ...scope, limit: SHOWN_SONGS, offset: 0 },
     }).value.value?.songs ?? [];
   return (
     <section>
@@ -136,9 +149,11 @@ const Waiting = () => (
 export function Genre() {
   const { id = '' } = useRoute().params;
   const { query, route } = useLocation();
+  const coversAll = useAllLibraries();
+  const scope = coversAll ? {} : inLibrary({});
   const { value: page, error } = useQuery('GET /api/genres/:id', {
     params: { id },
-    query: inLibrary({ limit: ALL }),
+    query: { ...scope, limit: ALL },
   }).value;
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
@@ -148,7 +163,8 @@ export function Genre() {
   const decades = [...new Set(albums.map(({ year }) => decadeOf(year)))].filter(Boolean).sort((a, b) => a - b);
   const decade = decades.find((one) => String(one) === query['decade']);
   const shown = decade ? albums.filter(({ year }) => decadeOf(year) === decade) : albums;
-  const source = { name: decade ? `${genre.name} · ${words.decade(decade)}` : genre.name, href: hrefOf(id, decade) };
+  const href = hrefOf(id, decade, coversAll);
+  const source = { name: decade ? `${genre.name} · ${words.decade(decade)}` : genre.name, href };
   return (
     <>
       <section>
@@ -158,7 +174,7 @@ export function Genre() {
         <div class="line wrap actions">
           <PlayButton
             source={source}
-            play={() => (decade ? shuffleAlbums(shown, source, genre.name) : play(genre, source))}
+            play={() => (decade ? shuffleAlbums(shown, source, genre.name) : play(genre, source, scope))}
           />
           <RadioButton from={[id]} name={genre.name} />
           {!isGuest.value && (
@@ -173,10 +189,14 @@ export function Genre() {
           <span class="soft">{decade ? common.albums(shown.length) : words.has(genre.songs, total)}</span>
         </div>
         {decades.length > 1 && (
-          <Decades decades={decades} chosen={decade} onChoose={(one) => route(hrefOf(id, one), true)} />
+          <Decades decades={decades} chosen={decade} onChoose={(one) => route(hrefOf(id, one, coversAll), true)} />
         )}
       </section>
-      {albums.length > 0 ? <Albums key={id} albums={shown} /> : <LooseSongs genre={genre} source={source} />}
+      {albums.length > 0 ? (
+        <Albums key={id} albums={shown} />
+      ) : (
+        <LooseSongs genre={genre} source={source} scope={scope} />
+      )}
       <NextToIt name={genre.name} albums={albums} />
     </>
   );

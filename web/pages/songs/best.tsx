@@ -7,6 +7,7 @@ import { Highlighted } from '../../components/highlighted.tsx';
 import { showError } from '../../components/toast.tsx';
 import { genrePages, search as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { inAllLibraries } from '../../state/library/all-libraries.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
 import { shuffleAlbums, useDecadeAlbums } from '../../state/library/decades.ts';
 import { playAlbum } from '../../widgets/library/album-play.ts';
@@ -58,10 +59,10 @@ export interface FoundDecade {
 
 export function useFoundDecade(query: string): FoundDecade {
   const decade = decadeIn(query);
-  const { value: albums, error } = useDecadeAlbums(decade);
+  const { value: albums, error } = useDecadeAlbums(decade, true);
   if (!decade || !albums?.length) return { isWaiting: decade !== undefined && !albums && !error };
 
-  const source = { name: genrePages.decade(decade), href: `/decades/${decade}` };
+  const source = { name: genrePages.decade(decade), href: inAllLibraries(`/decades/${decade}`) };
   const picture = <Cover id={albums.find(({ cover }) => cover)?.cover} name={source.name} />;
   const play = (): Promise<void> => shuffleAlbums(albums, source);
   return { result: { ...source, kind: words.decade, detail: common.albums(albums.length), picture, play } };

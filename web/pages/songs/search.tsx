@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
+import { inAllLibraries } from '../../state/library/all-libraries.ts';
 import { playInItsBook } from '../../widgets/library/album-play.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -94,7 +95,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
               <h2>{common.genresPage}</h2>
               <div class="line wrap found-genres">
                 {genres.map((genre) => (
-                  <a key={genre.id} class="button" href={`/genres/${genre.id}`}>
+                  <a key={genre.id} class="button" href={inAllLibraries(`/genres/${genre.id}`)}>
                     <span dir="auto">
                       <Highlighted text={genre.name} words={query} />
                     </span>

@@ -4,6 +4,7 @@ import { useLocation } from 'preact-iso';
 import { isFromDownloads } from '../../api/offline.ts';
 import { people as words } from '../../locales/later-texts.ts';
 import { chosenLibrary } from '../../api/chosen-library.ts';
+import { useAllLibraries } from '../../state/library/all-libraries.ts';
 import { chooseLibrary, offeredLibraries } from '../../state/library/libraries.ts';
 import './library-choice.css';
 import { libraryName } from '../../state/library/library-name.ts';
@@ -13,8 +14,9 @@ const PAGES = /^\/(|albums|artists|songs|charts|(genres|decades|composers|mixes)
 
 export function LibraryChoice(): VNode | null {
   const { path, query } = useLocation();
+  const coversAll = useAllLibraries();
   // A search covers all libraries, but its page lists the genres until something is typed.
-  const applies = PAGES.test(path) || (path === '/search' && !query['q']);
+  const applies = (PAGES.test(path) && !coversAll) || (path === '/search' && !query['q']);
   if (useDownloadedOnly() || isFromDownloads.value || !applies || offeredLibraries.value.length === 0) return null;
   return (
     <div class="library-choice">

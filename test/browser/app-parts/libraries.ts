@@ -57,6 +57,11 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await page.goto(`${peer.httpUrl}/books`);
   t.strictSame(...(await albumsOn(page, ['The Long Walk'])));
 
+  await page.goto(`${peer.httpUrl}/search?q=granite`);
+  await page.locator('.found-songs .song').first().waitFor();
+  const minHeight = await page.evaluate("getComputedStyle(document.querySelector('.found-songs')).minHeight");
+  t.match(minHeight, /^(auto|0px)$/, 'a few songs leave no gap above the other results');
+
   // What a search finds in another library opens whole.
   for (const [words, link, albums] of [
     ['rock', '.found-genres a', ROCK],

@@ -162,10 +162,11 @@ t.test('a file in a backup is refused', async (t) => {
   const desktop = await computer(t, 'desktop', await homeWith(t, { 'One.flac': song('One') }));
   const disk = (await home(t)).music;
   await desktop.api.post('storage/disks', { folder: disk });
-  await eventually(async () => Object.keys(await hashesIn(disk)).some((name) => name.endsWith('One.flac')), true);
+  const backedUp = async () => (await fs.readdir(disk, { recursive: true })).find((name) => name.endsWith('One.flac'));
+  await eventually(async () => (await backedUp()) !== undefined, true);
   await desktop.peer.stop();
 
-  const name = Object.keys(await hashesIn(disk)).find((each) => each.endsWith('One.flac')) as string;
+  const name = (await backedUp()) as string;
   const nas = await computer(t, 'nas', { ...(await home(t)), music: dirname(join(disk, name)) });
   await waitForSongs(nas, 1);
   t.match(await remove(nas, await filesOf(nas)), stoppedBy('in-backup'));

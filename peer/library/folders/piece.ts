@@ -2,6 +2,7 @@
 // because they would double the memory that the tree takes.
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { SHOWN_FOLDER, type ShownFolder } from '../../../lib/protocol/folder-registers.ts';
+import { expectGarbage } from '../../../lib/system/heap-size.ts';
 import { hashOf } from '../../../storage/library/names.ts';
 import type { RegisterId } from '../../../storage/operation-batch.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
@@ -53,6 +54,7 @@ export async function* withFiles(pieces: readonly Piece[], store: PieceStore): A
   for (let first = 0; first < pieces.length; first += PIECES_PER_READ) {
     const some = pieces.slice(first, first + PIECES_PER_READ);
     const registers = await store.held(some);
+    if (first > 0) expectGarbage();
     for (const [i, piece] of some.entries()) {
       const value = registers[i]?.value;
       yield { piece, files: (value && readable(value, SHOWN_FOLDER.decode))?.files ?? [] };

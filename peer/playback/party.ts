@@ -1,6 +1,9 @@
 // The party of the house: everybody adds songs and votes, and nobody is its host. Any machine can do all of this, so a
 // party goes on whoever leaves. The requested songs are followed by filler: songs that nobody requested, which keep the
 // music going.
+//
+// Whoever takes part under a name that the house doesn't know is a guest, in open and private houses alike. A guest has
+// a limit on waiting songs, and gets no profile, so that the name is free again when the party is over.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -17,7 +20,7 @@ import { isParty, PARTY_QUEUE, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { HouseQueue, Remote } from './remote.ts';
-import { comparable, folded, visibleForm } from '../../lib/typed-names.ts';
+import { comparable, folded, UNNAMED_PROFILE, visibleForm } from '../../lib/typed-names.ts';
 
 export interface PartyOptions {
   /** Runs `work` on the user data, once that reflects everything written so far. */
@@ -126,9 +129,9 @@ export class Party {
   /** Requests songs. A song that is already waiting gets a vote, and becomes a request if it was filler.
    *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
   async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
-    const { queue, waiting, there, guests } = await this.#requireParty();
-    const guest = guests.find(({ name }) => comparable(name) === who.profile);
-    const own = waiting.filter(({ by }) => by === guest?.name).length;
+    const { queue, waiting, there } = await this.#requireParty();
+    const guest = await this.#options.people((people) => guestFor(people, who));
+    const own = waiting.filter(({ by }) => comparable(by) === who.profile).length;
     if (guest && own + songs.length > guest.songsMax)
       throw new PeerError(
         'FORBIDDEN',
@@ -198,7 +201,10 @@ export class Party {
     const [id] = await this.#idsAtParty([song], waiting);
     if (id === undefined || !waiting.includes(id))
       throw new PeerError('NOT_FOUND', 'this song is no longer in the queue');
-    return this.#options.people(({ party }) => party.vote(who, id, isFor));
+    return this.#options.people(async (people) => {
+      await guestFor(people, who);
+      return people.party.vote(who, id, isFor);
+    });
   }
 
   async takeOut(songs: readonly SongId[]): Promise<Acknowledgement> {
@@ -210,25 +216,12 @@ export class Party {
   /** Admits a guest, who has the link but no account.
    *  @throws PeerError FORBIDDEN, EXISTS, TOO_LARGE */
   async enter(typed: string, key: string): Promise<PartyPass> {
-    const { people } = this.#options;
     const { queue, link } = await this.now();
-    if (queue === undefined || link?.key !== key)
-      throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one', {
-        reason: 'partyLinkExpired',
-      });
+    if (queue === undefined || link?.key !== key) throw expiredLink();
 
-    return people(async ({ party, profiles }) => {
-      const who = profiles.named(typed);
-      const guests = party.guests();
-      profiles.checkDistinct(who.profile);
-      const isTaken = guests.some(({ name }) => visibleForm(name) === visibleForm(who.profile));
-      if (isTaken || profiles.isUsed(typed))
-        throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
-      if (guests.length >= GUESTS_MAX)
-        throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`, { reason: 'partyFull' });
-
-      await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });
-      return { party: link.party, name: who.name };
+    return this.#options.people(async (people) => {
+      const { name } = await admit(people, typed, link);
+      return { party: link.party, name };
     });
   }
 
@@ -311,6 +304,42 @@ export class Party {
       return songs.filter((song) => !unwanted.has(library.recordings.idOf(song)));
     });
   }
+}
+
+const expiredLink = (): PeerError =>
+  new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one', {
+    reason: 'partyLinkExpired',
+  });
+
+/** Adds a guest to the party. @throws PeerError BAD_USAGE, EXISTS, TOO_LARGE */
+async function admit({ party, profiles }: People, typed: string, link: PartyLink): Promise<PartyGuest> {
+  const who = profiles.named(typed);
+  const guests = party.guests();
+  profiles.checkDistinct(who.profile);
+  const isTaken = guests.some(({ name }) => visibleForm(name) === visibleForm(who.profile));
+  if (isTaken || profiles.isUsed(typed))
+    throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
+  if (guests.length >= GUESTS_MAX)
+    throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`, { reason: 'partyFull' });
+
+  const guest = { name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false };
+  await party.putGuest(guest);
+  return guest;
+}
+
+/** Finds the guest who is requesting or voting. An open house asks nobody for a pass, so its guests are admitted here.
+ *  @returns undefined for the people of the house
+ *  @throws PeerError EXISTS, FORBIDDEN, TOO_LARGE */
+async function guestFor(people: People, who: NamedProfile): Promise<PartyGuest | undefined> {
+  const { party, profiles } = people;
+  const guest = party.guest(who.profile);
+  if (guest?.isOut) throw expiredLink();
+  if (guest) return guest;
+
+  const link = party.link();
+  if (link === undefined || profiles.isUsed(who.name)) return undefined;
+  const isOfHouse = [link.startedBy, UNNAMED_PROFILE].some((name) => comparable(name) === who.profile);
+  return isOfHouse ? undefined : admit(people, who.name, link);
 }
 
 /** A party is over when it has been ended, which empties its queue, or has been paused for too long. */

@@ -2,6 +2,7 @@
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type Millis, within } from '../../../lib/time.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import { librariesFor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
@@ -18,7 +19,11 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const playing = queue?.queue.songs[queue.place.index];
     const ids = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
     const songs = new Map((await core.songs.getMany(ids)).map((song, i) => [ids[i], song]));
-    const nameOf = await core.people(({ profiles }) => profiles.nameOf);
+    const nameOf = await core.people(
+      ({ party, profiles }) =>
+        (profile: Profile): string =>
+          party.guest(profile)?.name ?? profiles.nameOf(profile),
+    );
 
     const isGuest = visitor.kind === 'guest';
     const mayInvite = visitor.kind === 'machine' || (visitor.kind === 'person' && visitor.account.rank !== 'guest');

@@ -191,6 +191,10 @@ appTest(
     await phone.getByRole('button', { name: 'Add Driftwood' }).click();
     await phone.getByText('Added by Mia').waitFor();
     t.equal(await phone.locator('.player, .party-invitation').count(), 0);
+    await phone.getByRole('button', { name: 'Vote for Driftwood' }).click();
+    await phone.getByRole('button', { name: 'Vote for Driftwood', pressed: true }).waitFor();
+    t.same((await asMachine(peer, '/api/party')).json.guests, [{ name: 'Mia', songsMax: 5 }]);
+    t.notMatch(JSON.stringify((await asMachine(peer, '/api/profiles')).json), 'Mia');
     await asMachine(peer, '/api/party/end', {});
     await phone.getByRole('heading', { name: 'The party has ended' }).waitFor();
   },

@@ -40,6 +40,9 @@ t.test('a guest', async (t) => {
     t.equal(status, 200);
     t.equal((await browser.ask('/api/party/songs', { profile: 'Mia', songs: [three] })).status, 200);
     t.equal((await browser.ask('/api/party/songs', { profile: 'Nora', songs: [three] })).status, 403);
+    t.equal((await browser.ask('/api/party/votes', { profile: 'Mia', song: three })).status, 200);
+    t.match((await nora('')).json, { people: ['Mia', 'Nora'], songs: [{ votes: ['Mia'] }] });
+    t.notMatch(JSON.stringify((await asMachine(peer, '/api/profiles')).json), 'Mia', 'and is not one of the people');
     const { pass } = (await browser.ask('/api/machines')).json;
     const elsewhere = async (): Promise<any> =>
       (await fetch(`${attic.httpUrl}/api/party`, { headers: { authorization: `Bearer ${pass}` } })).json();
@@ -88,5 +91,6 @@ t.test('a guest', async (t) => {
     t.equal((await ida.ask('/api/party')).status, 403);
     await nora('', { profile: 'Nora', songs: [one], devices: [KITCHEN] });
     t.equal((await ida.ask('/api/party')).status, 403, 'another party has other guests');
+    t.equal((await enter(peer.httpUrl, 'Mia', (await nora('')).json.link)).status, 200, 'a name is free again');
   });
 });

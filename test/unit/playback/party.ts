@@ -109,6 +109,47 @@ t.test("a guest cannot imitate someone's name with invisible characters", async 
   for (const name of ['Mia\u200b', 'Guest\u200b']) await t.rejects(party.enter(name, key), { code: 'EXISTS' });
 });
 
+for (const door of ['with a pass', 'in an open house'] as const) {
+  t.test(`a guest ${door} has a limit, and is a guest again at the next party`, async (t) => {
+    const { party, withPeople } = houseInMemory(t);
+    const mia = profileNamed('Mia');
+    const more = Array.from({ length: 6 }, (_, i) => songNamed(`song ${i}`));
+    for (const round of ['first', 'second']) {
+      await party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
+      if (door === 'with a pass') await party.enter('Mia', (await party.now()).link?.key ?? '');
+      await party.vote(mia, TWO, true);
+      await party.add(mia, more.slice(0, 5));
+      for (const who of [mia, profileNamed('MIA')])
+        await t.rejects(party.add(who, more.slice(5)), { message: /5 songs in the queue/ }, `${round} party`);
+      await party.add(anna, more);
+      t.match((await party.now()).guests, [{ name: 'Mia', songsMax: 5 }]);
+
+      await party.changeGuest('Mia', { isOut: true });
+      await t.rejects(party.vote(mia, TWO, false), { code: 'FORBIDDEN' });
+      await party.end();
+      t.notOk(await withPeople(({ profiles }) => profiles.isUsed('Mia')), 'the guest is not one of the people');
+    }
+  });
+}
+
+t.test('the people of the house have no limit', async (t) => {
+  const { party, people } = houseInMemory(t);
+  await people.hidden.hide(ben, [{ what: 'song', id: FIVE }]);
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  await party.add(
+    ben,
+    Array.from({ length: 6 }, (_, i) => songNamed(`song ${i}`)),
+  );
+  t.match(await party.now(), { waiting: { length: 6 }, guests: { length: 0 } });
+});
+
+t.test("a new guest's first two taps both count", async (t) => {
+  const { party } = houseInMemory(t);
+  await party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  await Promise.all([party.vote(clara, TWO, true), party.vote(clara, THREE, true)]);
+  t.match((await party.now()).waiting, [{ votes: [clara.profile] }, { votes: [clara.profile] }]);
+});
+
 t.test('a party remembers who started it, even after its link changes', async (t) => {
   const { party } = houseInMemory(t);
   await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });

@@ -6,7 +6,7 @@
 import { LRUCache } from 'lru-cache';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Pace } from '../../lib/pace.ts';
+import { type Pace, PACE_TIMES } from '../../lib/pace.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
 import type { Role, Term } from '../../lib/protocol/roles.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
@@ -19,6 +19,8 @@ const MACHINES_MAX = 256;
 const PULSES_MAX = 100;
 /** Peers wait up to a tenth longer than a period on purpose, so that they drift apart. */
 const DRIFT = 1.1;
+/** A computer that is silent for this long has missed a heartbeat, even if it is resting. */
+const AWAY_MS: Millis = 2 * PACE_TIMES.resting.heartbeatMs;
 
 /** A change that the monitor highlights: a new coordinator, or a role's new holder. */
 export type ClusterEvent =
@@ -68,6 +70,10 @@ export class Machine {
 
     this.#pulseAt = at;
     this.pulse = pulse;
+  }
+
+  isAway(at: WallClock): boolean {
+    return at - this.#pulseAt > AWAY_MS;
   }
 
   /** Share of the latest pulses that did not arrive. */
@@ -124,26 +130,40 @@ export class Machines {
     if (message.kind === 'beat' && message.distant) return [];
 
     const last = before?.pulse;
+    const hasReturned = machine.pulse !== undefined && machine.isAway(at);
     machine.hearPulse(message.pulse, at);
     if (message.kind === 'beat') {
       machine.beatAt = at;
       machine.periodMs = message.periodMs;
       machine.canRest = message.activeForMs !== undefined;
     }
-    return this.#newsOf(machine, last);
+    return this.#newsOf(machine, { last, hasReturned, at });
   }
 
   /** Compares a computer's latest pulse with the one before.
    *  @param last the previous pulse. Without one, the computer may have had its roles for long, so a role is only
-   *  reported if another computer was seen holding it. */
-  #newsOf({ peer, pulse, coordinates, roles }: Machine, last: Pulse | undefined): readonly ClusterEvent[] {
+   *  reported if another computer was seen holding it.
+   *  @param hasReturned whether it was away, and may have taken roles while it was alone */
+  #newsOf(
+    { peer, pulse, coordinates, roles }: Machine,
+    {
+      last,
+      hasReturned,
+      at,
+    }: { readonly last: Pulse | undefined; readonly hasReturned: boolean; readonly at: WallClock },
+  ): readonly ClusterEvent[] {
     if (!pulse || pulse === last) return [];
     const isNew = coordinates && last !== undefined && (last.coordinator !== peer || last.term !== pulse.term);
     const news: ClusterEvent[] = isNew ? [{ kind: 'coordinates', peer, term: pulse.term }] : [];
 
     for (const role of roles) {
-      if (last?.claims.some((claim) => claim.role === role)) continue;
       const from = this.#holders.get(role);
+      const holder = from && this.#known.peek(from);
+      const isHeld = holder?.roles.includes(role) && !holder.isAway(at);
+      // Both sides of a split hold the role for a moment. An old claim only counts once the other one has ended.
+      const isOldClaim = hasReturned || last?.claims.some((claim) => claim.role === role);
+      if (isHeld && isOldClaim) continue;
+
       this.#holders.set(role, peer);
       if (from !== peer && (last || from !== undefined)) news.push({ kind: 'holds', role, peer, from });
     }

@@ -384,6 +384,28 @@ t.test('the elections tab lists each event once, with its reason, and keeps ever
   t.equal(screenOf(heard).match(/Bully coordinator/g)?.length, 3, 'the messages tab still shows every datagram');
 });
 
+t.test('a role that a computer took while it was cut off has only moved if it keeps it', async (t) => {
+  for (const keeps of [false, true]) {
+    const heard = listener();
+    const cutOff = new Talker({ peer: kitchen });
+    const stayed = new Talker({ peer: study });
+    const moves: string[] = [];
+    const hear = (ms: number, talker: Talker, holds: boolean): void => {
+      const beat = talker.beat({ coordinator: kitchen, term: 1, claims: holds ? [{ role: 'users', number: 1 }] : [] });
+      for (const news of heard.hear(datagram(beat, ms))?.news ?? []) moves.push(`${news.kind} ${news.peer}`);
+    };
+    hear(0, cutOff, false);
+    for (let ms = 0; ms <= 30_000; ms += 1_000) hear(ms, stayed, true);
+    hear(30_100, cutOff, true);
+    hear(30_200, cutOff, true);
+    t.same(moves, []);
+
+    hear(31_000, stayed, !keeps);
+    hear(31_100, cutOff, keeps);
+    t.same(moves, keeps ? [`holds ${kitchen}`] : []);
+  }
+});
+
 t.test('a value of one byte is counted in the singular', async (t) => {
   const heard = listener();
   const talker = new Talker();

@@ -78,3 +78,9 @@ export function listSubnets(read: ReadInterfaces = readInterfaces): readonly Sub
     return [];
   }
 }
+
+/** The names of the LAN interfaces if they only have IPv6, over which peers don't find each other. Otherwise none. */
+export function ipv6OnlyLans(read: ReadInterfaces = readInterfaces): readonly string[] {
+  const lans = listSubnets(read).filter(({ kind }) => kind === 'lan');
+  return lans.some(({ address }) => isIPv4(address)) ? [] : lans.map((lan) => lan.interface);
+}

@@ -12,6 +12,7 @@ import { DEMO_ALBUMS, DEMO_SONGS, MACHINES, type Machine } from '../demo/albums.
 import { DemoComputer } from '../demo/computer.ts';
 import { DemoCrashes } from '../demo/crashes.ts';
 import { type DemoEvent, failoverText } from '../demo/failover.ts';
+import { DEMO_FOLDER_PREFIX } from '../demo/find.ts';
 import { seedUserData, PEOPLE } from '../demo/people.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { plainProgram } from '../program.ts';
@@ -24,7 +25,7 @@ const MEET_MS = 15_000;
 const POLL_MS = 100;
 
 export async function demo(): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-demo-'));
+  const folder = await mkdtemp(join(tmpdir(), DEMO_FOLDER_PREFIX));
   const network = `demo-${process.pid}`;
   let hasStarted = false;
   const onEvent = (event: DemoEvent): void => {

@@ -15,11 +15,12 @@ import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { isLaptop } from '../../peer/recommendations/battery.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { folderToExamine } from '../demo/find.ts';
+import type { DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
 import { elsewhereLines } from '../output/copies.ts';
 import { reportPath, writeReport } from '../output/doctor-report.ts';
-import { findingLines, healthLines, meshTable } from '../output/doctor.ts';
+import { alsoHereLines, findingLines, healthLines, meshTable } from '../output/doctor.ts';
 import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
@@ -43,7 +44,7 @@ interface LocalPeer {
 
 export async function doctor({ json, long, report, ...options }: DoctorOptions): Promise<void> {
   const reportFile = report === undefined ? undefined : await reportPath(report);
-  const folder = dataFolder(options);
+  const folder = await folderToExamine(options);
   const { group, names, interfaces } = await listeningOf(folder, options);
   const settings = await existingSettings(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
@@ -56,7 +57,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   // Only an open house depends on whether the LAN is trusted.
   const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
   const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
-  const { findings, mesh } = await examine({
+  const { findings, mesh, alsoHere } = await examine({
     network,
     self,
     group,
@@ -79,6 +80,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
 
   const hints = [
     busyNotice ? [busyNotice] : [],
+    alsoHereLines(alsoHere),
     ...lans.flatMap(recognitionNotices),
     privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
     status?.copies ? elsewhereLines(status.copies) : [],

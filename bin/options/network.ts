@@ -35,7 +35,7 @@ export async function listeningOf(
   return { group: parseGroup(group ?? running.group ?? `${GROUP_BASE}:${GROUP_PORT}`), names, interfaces };
 }
 
-async function runningPeer(folder: string): Promise<Partial<Running>> {
+export async function runningPeer(folder: string): Promise<Partial<Running>> {
   try {
     return JSON.parse(await readFile(join(folder, RUNNING_FILE), 'utf8')) as Running;
   } catch {

@@ -67,6 +67,15 @@ function healthLine(mesh: readonly MeshJson[]): string {
   return `No network problems found. ${they} (switched off, ${vpn}or not running spotify-peer).`;
 }
 
+/** Explains why the other peers on this computer, such as the demo's, aren't in the table. */
+export function alsoHereLines(names: readonly string[] = []): string[] {
+  if (names.length === 0) return [];
+  return [
+    `Also running on this computer: ${printable(listed(names))}.`,
+    "Traffic within one computer doesn't use the network, so it isn't measured.",
+  ];
+}
+
 /** Lists each cause with its evidence and advice. The first finding is the one to fix first. */
 export function findingLines(findings: readonly Finding[], { width, colors }: Look): string[] {
   const columns = Math.min(width, WIDTH_MAX);

@@ -2,6 +2,7 @@
 import type { createLogUpdate } from 'log-update';
 import { isLoopback } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
+import { ipv6OnlyLans } from '../../discovery/subnets.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { OtherVersionJson } from '../../lib/api/status.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
@@ -266,7 +267,8 @@ export async function peopleConsole(): Promise<Console> {
         loginPath: isLog ? undefined : peer.loginLink().slice(peer.httpUrl.length),
       };
       for (const [name, text] of headingLines(heading)) label(name, text);
-      if (peer.addresses.length === 0) warn('no network connection; other computers will be found once this one is connected');
+      if (ipv6OnlyLans().length > 0) warn('this network has only IPv6; other computers will be found once it has IPv4 too');
+      else if (peer.addresses.length === 0) warn('no network connection; other computers will be found once this one is connected');
       for (const line of before) print(line);
       if (terminal && addresses.lan && hasRoomForQrCode(process.stdout)) {
         label('phone', 'to listen on your phone, scan this code:');

@@ -16,6 +16,8 @@ export interface Evidence {
   readonly inside: 'docker' | 'wsl' | undefined;
   /** Without loopback. */
   readonly interfaces: readonly Interface[];
+  /** The names of the LAN interfaces, if they have IPv6 addresses and none has an IPv4 address. */
+  readonly ipv6Only?: readonly string[];
   /** The LANs that this computer is on, if the network is open and it trusts none of them. */
   readonly untrusted?: readonly LanJson[];
   readonly portsTaken: readonly PortTaken[];
@@ -39,8 +41,10 @@ export interface Evidence {
   readonly unreachable?: readonly UnreachableJson[];
   /** Computers that the local peer refuses as too old. They aren't among `machines`. */
   readonly outdated?: readonly OtherVersionJson[];
-  /** Nearby peers that belong to another network. */
+  /** Nearby peers that belong to another network, without those on this computer. */
   readonly elsewhere: ReadonlySet<PeerId>;
+  /** Whether the house has other members, and all of them are on this computer, as in the demo. */
+  readonly isWholeHouseHere?: boolean;
   /** Devices found by ARP, and whether any accepted or refused a connection; undefined if not checked. */
   readonly neighbours: { readonly addresses: readonly string[]; readonly isAnyReached: boolean } | undefined;
   /** The time after which the network stopped forwarding a multicast group that had been joined. */

@@ -4,7 +4,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, parseAddress } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
-import { type Interface, ownAddresses } from '../../discovery/interfaces.ts';
+import type { Interface } from '../../discovery/interfaces.ts';
+import { ipv6OnlyLans } from '../../discovery/subnets.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import type { OtherVersionJson, StatusJson, UnreachableJson } from '../../lib/api/status.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
@@ -21,6 +22,7 @@ import { firewallAdvice, nodePath } from './firewall.ts';
 import { measureMulticastTimeout } from './multicast-timeout.ts';
 import { locate } from './locate.ts';
 import { measureLinks } from './measure-links.ts';
+import { isOnThisComputer, peersOnThisComputer } from './peers-here.ts';
 import type { ProbedMachine } from './probed-machine.ts';
 import { type MeshJson, meshRow } from './mesh.ts';
 import {
@@ -58,6 +60,8 @@ export interface ExamineOptions {
 export interface Examination {
   readonly findings: readonly Finding[];
   readonly mesh: readonly MeshJson[];
+  /** The names of the other peers on this computer, in any house. */
+  readonly alsoHere?: readonly string[];
 }
 
 /** Heartbeats drift by up to a tenth of their period. */
@@ -129,10 +133,12 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
     const machines = otherMachines(prober);
     const hosts = hostsToCheckRoutesFor(interfaces, machines);
     const [taken, inside, firewall, blocked] = await localChecks;
+    const { alsoHere, elsewhere, isWholeHouseHere } = peersOnThisComputer(prober, options);
     const evidence: Evidence = {
       platform: process.platform,
       inside,
       interfaces,
+      ipv6Only: ipv6OnlyLans(),
       untrusted,
       portsTaken: taken,
       wrongRoutes: await wrongRoutes(interfaces, hosts),
@@ -146,12 +152,14 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
       machines: machines.filter(({ peer }) => !outdated.some((other) => other.peer === peer)),
       unreachable,
       outdated,
-      elsewhere: prober.elsewhere,
+      elsewhere,
+      isWholeHouseHere,
       neighbours,
       forgottenAfterMs: long && canRunLongTest(machines) ? await runLongTest(proberOptions, machines, long) : undefined,
     };
 
-    return { findings: findingsOf(evidence), mesh: machines.map((machine) => meshRow(machine, prober.calls)) };
+    const mesh = machines.map((machine) => meshRow(machine, prober.calls));
+    return { findings: findingsOf(evidence), mesh, alsoHere };
   } finally {
     await prober.close();
   }
@@ -203,9 +211,3 @@ async function runLongTest(
 /** The machines found so far. Other peers on this computer are left out, because they say nothing about the network. */
 const otherMachines = (prober: Prober): ProbedMachine[] =>
   [...prober.machines.values()].filter((machine) => !isOnThisComputer(machine));
-
-/** Addresses from earlier runs don't count, because this computer may have been given another machine's old address. */
-function isOnThisComputer({ answersAt, heardAt }: ProbedMachine): boolean {
-  const own = ownAddresses();
-  return [answersAt, heardAt].some((address) => address && own.includes(address.host));
-}

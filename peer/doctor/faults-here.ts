@@ -19,6 +19,17 @@ export const noNetwork: Rule = ({ interfaces }) =>
         advice: 'Plug in a network cable, or connect to your home Wi-Fi.',
       };
 
+/** A container's bridge may have an IPv4 address meanwhile, and so may a VPN that leads home. */
+export const onlyIpv6: Rule = (evidence) => {
+  const { ipv6Only = [] } = evidence;
+  if (ipv6Only.length === 0 || isAbroad(evidence)) return undefined;
+  return {
+    cause: 'This network has only IPv6, and computers need IPv4 to find each other.',
+    evidence: `There is an IPv6 address on ${ipv6Only.join(', ')}, but no IPv4 address.`,
+    advice: "Turn on IPv4 (DHCP) for the local network in the router's settings, and in this computer's.",
+  };
+};
+
 const SHOW_PORT: Readonly<Partial<Record<NodeJS.Platform, (port: number) => string>>> = {
   win32: (port) => `Get-NetUDPEndpoint -LocalPort ${port}`,
   darwin: (port) => `sudo lsof -nP -iUDP:${port}`,

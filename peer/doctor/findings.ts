@@ -10,7 +10,7 @@ export interface Finding extends Diagnosis {
 }
 
 const RULES: { readonly [Id in FindingId]: Rule } = {
-  'no-network': here.noNetwork,
+  'no-network': (evidence) => here.onlyIpv6(evidence) ?? here.noNetwork(evidence),
   'port-taken': here.portTaken,
   'host-firewall': (evidence) => here.windowsFirewall(evidence) ?? here.hostFirewall(evidence),
   'wrong-interface': here.wrongInterface,
@@ -34,11 +34,14 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
 /** These findings are reported even if something else is wrong with the connection between machines. */
 const BESIDES: readonly FindingId[] = ['port-taken', 'small-frames', 'receive-buffer', 'weak-connection'];
 
+/** These findings explain why nobody answers, so they don't apply to a house that is all on this computer. */
+const ALONE: readonly FindingId[] = ['other-network', 'nobody-answers'];
+
 /** @returns the findings, in the order in which to fix them. Apart from those in `BESIDES`, only the first is reported,
  *  because the others are usually its consequences. */
 export function findingsOf(evidence: Evidence): readonly Finding[] {
   const found = FINDING_IDS.flatMap((id) => {
-    const told = RULES[id](evidence);
+    const told = evidence.isWholeHouseHere && ALONE.includes(id) ? undefined : RULES[id](evidence);
     return told ? [{ id, ...told }] : [];
   });
   const apart = found.find(({ id }) => !BESIDES.includes(id));

@@ -49,8 +49,8 @@ interface SentProbe {
 
 export class Prober {
   readonly machines = new Map<PeerId, ProbedMachine>();
-  /** Nearby peers that belong to another network or have another key. */
-  readonly elsewhere = new Set<PeerId>();
+  /** Nearby peers that belong to another network or have another key. Only DNS-SD tells their names. */
+  readonly elsewhere = new Map<PeerId, { readonly host: string; readonly name?: string }>();
   /** The number of our multicast probes that looped back, by the address of the sending interface. */
   readonly echoes = new Map<string, number>();
   /** The number of multicast rounds so far. Each round sends one probe on every interface. */
@@ -86,7 +86,7 @@ export class Prober {
     this.#names = new Names({ interfaces });
     this.#names.on('candidate', ({ peer, name, network, version, host, port, addresses }) => {
       if (network !== options.network) {
-        this.elsewhere.add(peer);
+        this.elsewhere.set(peer, { host, name });
         return;
       }
 
@@ -208,7 +208,8 @@ export class Prober {
   #onDatagram(bytes: Buffer, { address: host, port }: RemoteInfo, group: GroupName | undefined): void {
     const opened = this.#opener.open(bytes);
     if (opened.kind === 'dropped') {
-      if (opened.reason === 'foreign' && opened.elsewhere) this.elsewhere.add(opened.elsewhere.peer);
+      const peer = opened.reason === 'foreign' ? opened.elsewhere?.peer : undefined;
+      if (peer && !this.elsewhere.has(peer)) this.elsewhere.set(peer, { host });
       return;
     }
 

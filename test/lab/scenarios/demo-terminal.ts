@@ -37,7 +37,12 @@ t.test(
     t.match(demo.text(), /Generating the music[^]*Finding songs: \d+ of[^]*Copying songs: \d+ of/);
     t.match(demo.text(), 'No computer has the gateway role, because');
 
-    const monitor = inTerminal(t, await demo.shows(/monitor:\s+(.+)/));
+    const printed = await demo.shows(/monitor:\s+(.+) monitor/);
+    const bare = `'${process.execPath}' '${PROGRAM}'`;
+    const doctors = [printed, bare].map((program) => inTerminal(t, `${program} doctor`));
+    for (const doctor of doctors) await doctor.shows(/Also running on this computer: \w+ and \w+/);
+
+    const monitor = inTerminal(t, `${bare} monitor`);
     await monitor.shows(/(kitchen|studio|attic) .* coordinator/);
     monitor.press('3');
     const rolesCommand = await demo.shows(/roles:\s+(.+)/);

@@ -6,6 +6,7 @@ import { multicastBlocked, nobodyAnswers } from '../../../peer/doctor/faults-bet
 import { kindOfInterface } from '../../../discovery/interface-kind.ts';
 import type { Interface } from '../../../discovery/interfaces.ts';
 import { socketDropsIn } from '../../../discovery/kernel-drops.ts';
+import { ipv6OnlyLans } from '../../../discovery/subnets.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { PROBES_ALOUD_PER_SECOND_MAX, PROBES_PER_SECOND_MAX } from '../../../lib/limits.ts';
 import { encodeMessage } from '../../../lib/protocol/messages.ts';
@@ -18,6 +19,7 @@ import { type Finding, findingsOf } from '../../../peer/doctor/findings.ts';
 import { findingLines, healthLines, meshTable } from '../../../bin/output/doctor.ts';
 import { locate } from '../../../peer/doctor/locate.ts';
 import { meshRow } from '../../../peer/doctor/mesh.ts';
+import { peersOnThisComputer } from '../../../peer/doctor/peers-here.ts';
 import { jitterOf, ProbedMachine, median, percentLost } from '../../../peer/doctor/probed-machine.ts';
 import { SelfCheck } from '../../../peer/doctor/self-check.ts';
 import { neighboursIn, sampleHosts } from '../../../peer/doctor/this-computer.ts';
@@ -123,6 +125,17 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
   ],
   ['a member that only others reach', 'unreachable', { unreachable }],
   ['no interface', 'no-network', { interfaces: [], machines: [] }],
+  ['only IPv6, beside a container network', 'no-network', { interfaces: [docker], ipv6Only: ['wlan0'], machines: [] }],
+  [
+    'only IPv6, and a VPN that leads home',
+    undefined,
+    { interfaces: [docker], ipv6Only: ['wlan0'], machines: [distant(machine())] },
+  ],
+  [
+    'the demo beside a real house',
+    undefined,
+    { machines: [], isWholeHouseHere: true, elsewhere: new Set([randomId<PeerId>()]) },
+  ],
   ['own multicasts that arrive and reach no program', 'host-firewall', { echoes: new Map() }],
   ['no own multicasts, where the system does not count', 'host-firewall', { echoes: new Map(), arrived: undefined }],
   [
@@ -460,4 +473,40 @@ t.test('a container is only blamed if no computer on its network answers', async
   const inContainer: Evidence = { ...healthy, inside: 'docker' };
   t.match(multicastBlocked({ ...inContainer, machines: [machine(blocked)] })?.advice, /settings\. Until then/);
   t.match(nobodyAnswers({ ...inContainer, machines: [] })?.advice, /host networking/);
+});
+
+t.test('a network with only IPv6 is named as the cause', async (t) => {
+  const entry = (cidr: string) => {
+    const [address = ''] = cidr.split('/');
+    const family = address.includes(':') ? 'IPv6' : 'IPv4';
+    return { address, cidr, family, netmask: '255.255.255.0', mac: '02:00:00:00:00:01', internal: false };
+  };
+  const lansWith = (...cidrs: string[]) =>
+    ipv6OnlyLans(() => ({ wlan0: cidrs.map(entry), docker0: [entry('172.17.0.1/16')] }) as never);
+  t.same(lansWith('fe80::1/64'), [], 'every interface has a link-local address');
+  t.same(lansWith('fd00::5/64', '192.168.1.5/24'), []);
+  const ipv6Only = lansWith('fe80::1/64', 'fd00::5/64');
+  t.match(findingsOf({ ...healthy, interfaces: [], machines: [], ipv6Only }), [{ cause: /IPv6/, evidence: /wlan0/ }]);
+});
+
+t.test('peers on this computer are named, and are neither missing nor in the wrong house', async (t) => {
+  const address = { host: '127.0.0.1', port: 20_000 };
+  const local = Object.assign(machine(), { answersAt: address });
+  const self = randomId<PeerId>();
+  const demo = randomId<PeerId>();
+  const neighbour = randomId<PeerId>();
+  const elsewhere = new Map([
+    [demo, { host: address.host, name: 'attic' }],
+    [neighbour, { host: '192.0.2.9', name: 'next door' }],
+  ]);
+  const among = (others: ProbedMachine[], known = [{ peer: local.peer, name: 'kitchen', address }]) =>
+    peersOnThisComputer(
+      { machines: new Map([local, ...others].map((one) => [one.peer, one])), elsewhere },
+      { self, known },
+    );
+
+  t.strictSame(among([]), { alsoHere: ['attic', 'kitchen'], elsewhere: new Set([neighbour]), isWholeHouseHere: true });
+  t.ok(among([silent(address.host)]).isWholeHouseHere, 'one of them has crashed');
+  t.notOk(among([silent('192.0.2.7')]).isWholeHouseHere, 'another computer is missing');
+  t.notOk(among([], []).isWholeHouseHere, 'the only peer runs as another user');
 });

@@ -4,7 +4,7 @@ import { networkTrouble } from './diagnostics.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
   ...networkTrouble.causes,
-  'no-network': 'No está conectado a ninguna red.',
+  'no-network': 'No está conectado a ninguna red con IPv4.',
   'untrusted-lan': 'No reconoce esta red como la de tu casa.',
   'nobody-answers': 'No responde ningún otro ordenador.',
   unreachable: 'No puede conectar con uno de tus ordenadores.',

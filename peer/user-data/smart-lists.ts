@@ -15,6 +15,7 @@ import type { Facts } from './playlists/smart/fields.ts';
 import { dayOf } from './playlists/smart/fits.ts';
 import type { Listening } from './playlists/smart/listening.ts';
 import { findMatches, type Matches } from './playlists/smart/matches.ts';
+import { isUsableInRules } from './playlists/smart/renames.ts';
 import { RuleCounts } from './playlists/smart/rule-counts.ts';
 import { decodeRules, type Rules } from './playlists/smart/rules.ts';
 import { usesAny, usesTotals } from './playlists/smart/sources.ts';
@@ -163,8 +164,7 @@ type ListNames = ReadonlyMap<SongId, readonly string[]>;
 /** Caches the names until a playlist or the recordings change, because finding them reads every playlist. */
 const listNames = new WeakMap<readonly Playlist[], Map<Profile, { version: string; names: ListNames }>>();
 
-/** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
- *  since two might refer to each other. */
+/** Names of the playlists that hold each recording, of those that a person's rules can use. */
 async function namesOfLists(people: People, owner: Profile): Promise<ListNames> {
   const { playlists } = people;
   const contents = await playlists.contents(playlists.all());
@@ -174,8 +174,7 @@ async function namesOfLists(people: People, owner: Profile): Promise<ListNames> 
   if (kept?.version === version) return kept.names;
 
   const names = new Map<SongId, string[]>();
-  for (const { id, shownName, rules, profile, visibility } of all) {
-    if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
+  for (const { id, shownName } of all.filter((playlist) => isUsableInRules(playlist, owner))) {
     for (const song of playlists.storedSongs(id)) {
       const recording = contents.recordingOf(song);
       names.set(recording, [...(names.get(recording) ?? []), shownName]);

@@ -19,6 +19,7 @@ import {
   type ItemRecord,
   movePlaylist,
   PLAYLIST,
+  PLAYLIST_KEY,
   playlistInKey,
   type PlaylistRecord,
 } from './playlist-records.ts';
@@ -70,6 +71,20 @@ export async function readItems(writer: Writer, playlist: PlaylistId): Promise<M
   for (const [id, some] of winners)
     if (id && !isDeleted(some)) setOrDelete(items, id, newest(some, ITEM.decode)?.record);
   return items;
+}
+
+/** The playlists whose names and rules were last written before this one was deleted. */
+export async function writtenBeforeDeletion(writer: Writer, deleted: PlaylistId): Promise<ReadonlySet<PlaylistId>> {
+  const lastWrites = new Map<PlaylistId, number>();
+  for await (const operations of writer.registers('playlist/')) {
+    for (const { key, lamport } of operations) {
+      const id = PLAYLIST_KEY.parse(key)?.playlist;
+      if (id) lastWrites.set(id, Math.max(lamport, lastWrites.get(id) ?? 0));
+    }
+  }
+
+  const deletion = lastWrites.get(deleted) ?? 0;
+  return new Set([...lastWrites].flatMap(([id, lamport]) => (lamport < deletion ? id : [])));
 }
 
 export const moveDeletion: Move = (operation, to, data) => {

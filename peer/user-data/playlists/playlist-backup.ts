@@ -14,6 +14,7 @@ import type { Item, PlaylistContents } from './contents.ts';
 import type { Playlist, playlists as playlistKind } from './playlist.ts';
 import { copiedId, movedFinder, restoredItemId, twinFinder } from './derived-ids.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
+import type { RuleTarget } from './smart/renames.ts';
 
 interface People {
   readonly playlists: ActionsOf<typeof playlistKind>;
@@ -164,6 +165,14 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
   const ofNamesake = visibilityByName(people.playlists);
   const withLocalId = localIdFinder(people);
 
+  // A playlist may have another name here than the one that the backup's rules use.
+  const asSaved: RuleTarget[] = [];
+  const addedSmartLists = new Set<PlaylistId>();
+  context.atEnd(async () => {
+    const acknowledged = await people.playlists.renameInRules(addedSmartLists, asSaved);
+    if (acknowledged) context.acknowledge(acknowledged);
+  });
+
   return async (saved) => {
     const record = context.onlyMissing ? withoutDeleted(withLocalId(saved), people) : withLocalId(saved);
     if (!record) return [];
@@ -177,6 +186,9 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
       contents,
     );
     context.playlistIds.set(saved.id, merged.id);
+    const { profile, name, rules } = record;
+    asSaved.push({ id: merged.id, profile, shownName: name, visibility: record.visibility, rules });
+    if (merged.isNew && rules !== null) addedSmartLists.add(merged.id);
 
     const visibility = strictest(record.visibility, merged.visibility);
     if (visibility !== merged.visibility) {

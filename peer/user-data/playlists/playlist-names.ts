@@ -31,3 +31,13 @@ export function shownNames(playlists: readonly NamedPlaylist[]): Map<PlaylistId,
   }
   return shown;
 }
+
+/** The names that the playlists of any number of profiles would be shown under. */
+export function withShownNames<Of extends NamedPlaylist & Pick<PlaylistRecord, 'profile'>>(
+  playlists: readonly Of[],
+): (Of & { readonly shownName: string })[] {
+  return [...groupBy(playlists, ({ profile }) => profile).values()].flatMap((siblings) => {
+    const names = shownNames(siblings);
+    return siblings.map((playlist) => ({ ...playlist, shownName: names.get(playlist.id) as string }));
+  });
+}

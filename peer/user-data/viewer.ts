@@ -122,9 +122,11 @@ export class Viewer {
     return this.#people.playlists.all(owner).filter((playlist) => this.seesPlaylist(playlist));
   }
 
-  /** @throws PeerError NOT_FOUND, the same for a playlist that is hidden as for one that doesn't exist */
+  /** A restored playlist is also found by its earlier ids, so go on with the id of the result.
+   *  @throws PeerError NOT_FOUND, the same for a playlist that is hidden as for one that doesn't exist */
   playlist(id: PlaylistId): Playlist {
-    const playlist = this.#people.playlists.playlist(id);
+    const { playlists } = this.#people;
+    const playlist = playlists.playlist(playlists.currentId(id));
     if (this.seesPlaylist(playlist)) return playlist;
     throw new PeerError('NOT_FOUND', 'there is no such playlist; it may have been deleted');
   }

@@ -37,10 +37,10 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
 
   'POST /api/playlists/placements': async (call) => {
     const { profile: _, playlists: named, folder, ...flags } = call.body;
-    const ids = [...new Set(named)] as Placed[];
     const viewer = await viewerOf(call);
     // `viewer.playlist` throws for a playlist that the caller may not see.
-    for (const id of ids) if (id !== OTHERS_PLAYLISTS) viewer.playlist(id);
+    const currentId = (id: Placed): Placed => (id === OTHERS_PLAYLISTS ? id : viewer.playlist(id).id);
+    const ids = [...new Set((named as readonly Placed[]).map(currentId))];
     const edit = { ...flags, ...(folder !== undefined && { folder: folderNamed(folder) }) };
     const edits = ids.map((playlist) => ({ ...edit, playlist }));
     return written(call.core.people(({ placements, playlists }) => placements.change(call.who, edits, playlists)));

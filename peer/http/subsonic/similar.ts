@@ -2,7 +2,7 @@
 import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -30,8 +30,10 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
 
-  const isVisible = async (id: string): Promise<boolean> =>
-    (await viewerOf(call)).playlists().some((one) => one.id === id);
+  const isVisible = async (id: string): Promise<boolean> => {
+    const current = await peer.people(({ playlists }) => playlists.currentId(id as PlaylistId));
+    return (await viewerOf(call)).playlists().some((one) => one.id === current);
+  };
   if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
 
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;

@@ -62,6 +62,16 @@ t.test(
     aheadMs = 0;
     await attic.api.post(`playlists/${restored.id}/restore`, {});
     t.same(...(await eventually(() => contentsOn(hall), contents)));
+
+    const [current] = await attic.api.get('playlists');
+    t.match(await attic.api.get(`playlists/${id}`), { id: current.id, songs: 3 }, 'its first address leads to it');
+    await attic.api.post(`playlists/${id}/add`, { songs: [songs[1]] });
+    await attic.api.post('playlists/placements', { profile: 'Anna', playlists: [current.id], folder: 'Car' });
+    await attic.api.post('playlists/placements', { profile: 'Anna', playlists: [id], isPinned: true });
+    t.match(JSON.stringify(await attic.api.get('playlists/placements?profile=Anna')), /"isPinned":true.*"Car"/);
+    const app = await MusicApp.of(attic.peer);
+    await app.ask('updatePlaylist', { playlistId: `pl-${id}`, name: 'South', songIndexToRemove: 0 });
+    t.match((await app.ask('getPlaylist', { id: `pl-${id}` })).playlist, { name: 'South', songCount: 3 });
   },
 );
 
@@ -78,4 +88,6 @@ t.test('a private playlist stays private in the trash and after it is restored',
   t.equal((await as.Anna.ask('POST /api/playlists/:id/restore', { params })).status, 200);
   t.match((await as.Anna.ask('GET /api/playlists')).text, SECRET.name);
   t.notMatch((await as.Ben.ask('GET /api/playlists')).text, SECRET.name);
+  t.equal((await as.Anna.ask('GET /api/playlists/:id', { params })).status, 200);
+  t.equal((await as.Ben.ask('GET /api/playlists/:id', { params })).status, 404, 'nor does its old address reveal it');
 });

@@ -25,6 +25,7 @@ async function phoneWith(t: Test, reports: readonly object[]) {
   const web = await openPage(t, ({ method, path, body }) => {
     if (path === '/api/session') return Response.json({ open: true, networkTags: [house.tag] });
     if (path === '/api/playlists') return Response.json(house.playlists);
+    if (path === '/api/playlists/deleted-once') return Response.json({ ...RESTORED_TRIP, items: [] });
     if (path === '/api/stars/ids') return Response.json({ songs: house.liked, albums: [], artists: [] });
     if (method === 'GET' && path === '/api/stars')
       return Response.json({ stars: house.liked.map((id) => ({ songId: id, song: { id } })) });
@@ -115,6 +116,12 @@ t.test('an addition and a download follow their playlist to its new id', async (
   t.match(received, [{ items: ['a'] }]);
   t.equal(web.followRestore({ playlist: TRIP, awaited: [] }, [RESTORED_TRIP]).href, '/playlists/restored');
   t.equal(web.followRestore({ playlist: TRIP }, [RESTORED_TRIP]).href, '/playlists/trip', 'only after a rebuild');
+});
+
+t.test('a download moves to the playlist that its old address leads to', async (t) => {
+  const { web } = await phoneWith(t, []);
+  const lists = await web.currentLists({ href: '/playlists/deleted-once', songs: [] }, { songs: [] });
+  t.match(lists, [{ href: '/playlists/restored' }]);
 });
 
 t.test('a download keeps each song until the house has listed it, and then follows the house', async (t) => {

@@ -102,7 +102,9 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
 export async function currentLists(download: Download, hidden: HiddenJson): Promise<Download[]> {
   const first = await pageOf(download, 0);
   const [openedId, ...otherIds] = first.splitInto ?? [];
-  if (!openedId) return [await currentList(download, hidden, first)];
+  // A playlist that was restored from the trash has a new address.
+  const href = first.about.playlist ? `/playlists/${first.about.playlist.id}` : download.href;
+  if (!openedId) return [await currentList({ ...download, href }, hidden, first)];
 
   const storedIds = new Set(download.songs.map(({ id }) => id));
   const wasInDownload = ({ songs, album }: Download): boolean =>

@@ -25,7 +25,7 @@ export class Unicast extends EventEmitter<{ message: [bytes: Buffer, from: Remot
 
   /** @param port 0 for any
    *  @throws PeerError PORT_TAKEN */
-  static open({ port, udp = createSocket }: { readonly port: number; readonly udp?: Udp }): Promise<Unicast> {
+  static open({ port, host = '0.0.0.0', udp = createSocket }: { readonly port: number; readonly host?: string; readonly udp?: Udp }): Promise<Unicast> {
     const socket = udp({ type: 'udp4' });
     return new Promise((resolve, reject) => {
       const refuse = (cause: Error): void => {
@@ -33,7 +33,7 @@ export class Unicast extends EventEmitter<{ message: [bytes: Buffer, from: Remot
         reject(codeOf(cause) === 'EADDRINUSE' ? new PeerError('PORT_TAKEN', `UDP port ${port} is in use by another program`, { cause }) : cause);
       };
       socket.once('error', refuse);
-      socket.bind({ port, address: '0.0.0.0', exclusive: true }, () => {
+      socket.bind({ port, address: host, exclusive: true }, () => {
         socket.off('error', refuse);
         const unicast = new Unicast(socket);
         try {
@@ -48,6 +48,11 @@ export class Unicast extends EventEmitter<{ message: [bytes: Buffer, from: Remot
 
   get port(): number {
     return this.#socket.address().port;
+  }
+
+  /** The address that the socket is bound to. */
+  get host(): string {
+    return this.#socket.address().address;
   }
 
   get receiveBufferBytes(): number {

@@ -64,7 +64,7 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   await migrateFormerKeys(settings, former);
   await settings.saveNetwork(network);
 
-  const unicast = await openPort({ wanted: port, remembered: settings.port });
+  const unicast = await openPort({ wanted: port, remembered: settings.port, interfaces: options.interfaces });
   shutdown.add(() => unicast.close());
   if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
 

@@ -78,3 +78,14 @@ t.test('a peer whose interface is missing uses no other one, however long its st
   t.same(met.value, [['other'], ['one']]);
   t.same(await namesOf(waiting), []);
 });
+
+t.test('with only the loopback interface, the port for other computers is bound to loopback', async (t) => {
+  const peer = await settledPeer(t, await home(t));
+  const sockets = (process.report.getReport() as any).libuv.filter(
+    ({ localEndpoint }: any) => localEndpoint?.port === peer.port,
+  );
+  t.same(sockets.map(({ type, localEndpoint }: any) => `${type} ${localEndpoint.ip4 ?? localEndpoint.host}`).sort(), [
+    'tcp 127.0.0.1',
+    'udp 127.0.0.1',
+  ]);
+});

@@ -22,10 +22,13 @@ export const stationRoutes = {
     response: array(StationSchema),
   },
   'POST /api/stations': {
-    summary: 'Add a station, or update the one with this address. Only owners may enter a local address.',
+    summary: 'Add a station, unless its address is listed. Only owners may enter a local address.',
     audience: 'member',
     body: input({ name, url }, { homePage: url, publicOnly }),
-    response: object({ id, acknowledged }),
+    response: object(
+      { id, acknowledged },
+      { listedAs: { ...text, description: 'The name of the station that already had this address' } },
+    ),
   },
   'POST /api/stations/:id/edit': {
     summary: 'Edit a station, which keeps its ID',

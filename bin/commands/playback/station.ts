@@ -44,7 +44,9 @@ export async function search(words: readonly string[], options: Options): Promis
 
 export async function add(body: Named, options: Options): Promise<void> {
   const client = await connect(options);
-  tellWritten(options, await client.api('POST /api/stations', { body }), printable(`Saved ${body.name}`));
+  const written = await client.api('POST /api/stations', { body });
+  const { listedAs } = written;
+  tellWritten(options, written, printable(listedAs ? `Already listed as ${listedAs}` : `Saved ${body.name}`));
 }
 
 export async function importFile(path: string, options: Options): Promise<void> {

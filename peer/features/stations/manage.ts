@@ -10,7 +10,7 @@ import { noSuchStation, type Station, type StationActions, stationIdOf } from '.
 import { stationsIn } from './station-file.ts';
 
 type Details = Pick<Station, 'homePage' | 'name' | 'url'>;
-type Entered = { readonly [Key in keyof Details | 'id']?: Station[Key] | undefined };
+type Entered = { readonly [Key in keyof Details]?: Station[Key] | undefined };
 
 function addressOf(text: string): string {
   const { href, username, password } = parseUrl(text);
@@ -35,29 +35,53 @@ function newId(stations: StationActions, url: string, pending = 0): SongId {
   return id;
 }
 
-/** Edits the station with the id, or else the one at the address, or else adds one. */
-export async function saveStation(
+interface Permission {
+  readonly mayBeLocal?: boolean;
+}
+
+/** Adds a station. If its address is listed, that station keeps its details, but an owner still allows a local one. */
+export async function addStation(
   core: Core,
   entered: Entered,
-  { mayBeLocal = false } = {},
+  { mayBeLocal = false }: Permission = {},
 ): Promise<Output<'POST /api/stations'>> {
-  const edited = await core.people(({ stations }) =>
-    entered.id === undefined ? undefined : (stations.get(entered.id) ?? noSuchStation()),
-  );
-  const url = addressOf(entered.url ?? edited?.url ?? '');
-  // An owner who only renames a station hasn't approved its address.
-  const keepsAddress = edited?.url === url;
-  const refusal = keepsAddress ? undefined : await core.internet.refusalOf(new URL(url));
-  if (refusal && !mayBeLocal) throw refusal;
-  const isLocal = keepsAddress ? edited.isLocal : refusal !== undefined;
+  const details = checkDetails(entered);
+  const refusal = await core.internet.refusalOf(new URL(details.url));
+  const isLocal = refusal !== undefined;
+
   return core.people(async ({ stations }) => {
-    const twin = stations.at(url);
-    if (edited && twin && !keepsAddress) throw new PeerError('BAD_USAGE', `${twin.name} already has this address`);
-    const before = edited ?? twin;
-    const { name = before?.name, homePage = before?.homePage } = entered;
-    const id = before?.id ?? newId(stations, url);
-    const station = { ...before, ...checkDetails({ name, url, homePage }), id, isLocal };
-    return { id, acknowledged: await stations.save(station) };
+    const listed = stations.at(details.url);
+    if (listed) {
+      const allowed = isLocal && mayBeLocal && !listed.isLocal ? [{ ...listed, isLocal }] : [];
+      return { id: listed.id, listedAs: listed.name, acknowledged: await stations.save(...allowed) };
+    }
+
+    if (refusal && !mayBeLocal) throw refusal;
+    const id = newId(stations, details.url);
+    return { id, acknowledged: await stations.save({ ...details, id, isLocal }) };
+  });
+}
+
+/** Changes the details that were entered. */
+export async function editStation(
+  core: Core,
+  { id, ...entered }: Entered & Pick<Station, 'id'>,
+  { mayBeLocal = false }: Permission = {},
+): Promise<Output<'POST /api/stations/:id/edit'>> {
+  const before = await core.people(({ stations }) => stations.get(id) ?? noSuchStation());
+  const { name = before.name, url = before.url, homePage = before.homePage } = entered;
+  const details = checkDetails({ name, url, homePage });
+
+  // An owner who only renames a station hasn't approved its address.
+  const keepsAddress = before.url === details.url;
+  const refusal = keepsAddress ? undefined : await core.internet.refusalOf(new URL(details.url));
+  if (refusal && !mayBeLocal) throw refusal;
+  const isLocal = keepsAddress ? before.isLocal : refusal !== undefined;
+
+  return core.people(async ({ stations }) => {
+    const twin = stations.at(details.url);
+    if (twin && !keepsAddress) throw new PeerError('BAD_USAGE', `${twin.name} already has this address`);
+    return { id, acknowledged: await stations.save({ ...before, ...details, isLocal }) };
   });
 }
 

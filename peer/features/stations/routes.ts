@@ -7,16 +7,16 @@ import type { Handlers } from '../../http/route.ts';
 import { sendStation } from '../../http/station-audio.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { searchDirectory } from './directory.ts';
-import { importStations, saveStation } from './manage.ts';
+import { addStation, editStation, importStations } from './manage.ts';
 import type { StationRelay } from './relay.ts';
 
 export const stationHandlers: Handlers<typeof stationRoutes> = {
   'GET /api/stations': ({ core }) =>
     core.people(({ stations }) => stations.all().map(({ id, name, url, homePage }) => ({ id, name, url, homePage }))),
   'POST /api/stations': async (call) =>
-    saveStation(call.core, call.body, { mayBeLocal: !call.body.publicOnly && (await isOwner(call)) }),
+    addStation(call.core, call.body, { mayBeLocal: !call.body.publicOnly && (await isOwner(call)) }),
   'POST /api/stations/:id/edit': async (call) =>
-    saveStation(call.core, { ...call.body, id: call.params.id }, { mayBeLocal: await isOwner(call) }),
+    editStation(call.core, { ...call.body, id: call.params.id }, { mayBeLocal: await isOwner(call) }),
   'POST /api/stations/:id/remove': async ({ core, params }) => ({
     acknowledged: await core.people(({ stations }) => stations.remove(params.id)),
   }),

@@ -1,7 +1,7 @@
 // Subsonic calls for internet radio stations. Apps can't add a local address. They normally connect to a station
 // themselves, but many can't read an M3U or PLS playlist, so stations with such an address are relayed.
 import type { SongId } from '../../../lib/ids.ts';
-import { saveStation } from './manage.ts';
+import { addStation, editStation } from './manage.ts';
 import { noSuchStation, type Station } from '../../user-data/stations/station.ts';
 import { isHttps } from '../../http/auth/proxy.ts';
 import { sendStation } from '../../http/station-audio.ts';
@@ -46,7 +46,8 @@ async function save(call: Call, id?: SongId): Promise<Content> {
   const { peer, parameters } = call;
   const name = parameters.text('name');
   const url = await enteredAddress(call);
-  await saveStation(peer, { id, name, url, homePage: parameters.maybeText('homepageUrl') });
+  const entered = { name, url, homePage: parameters.maybeText('homepageUrl') };
+  await (id === undefined ? addStation(peer, entered) : editStation(peer, { ...entered, id }));
   return {};
 }
 

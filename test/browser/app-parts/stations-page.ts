@@ -39,6 +39,13 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   await page.getByText('Skipped radio.example/old').waitFor();
   await button('Play Folk').waitFor();
 
+  await button('Add station').click();
+  await page.getByLabel('Name', { exact: true }).fill('Mine');
+  await page.getByLabel('Stream address').fill('http://radio.example/folk');
+  await button('Save').click();
+  await page.getByText('Already listed as Folk').waitFor();
+  await t.resolves(page.locator('.stations li:first-child', { hasText: 'Folk' }).first().waitFor(), 'it is at the top');
+
   await button('Remove Talk').click();
   await button('Remove').click();
   await button('Play Talk', phone).waitFor({ state: 'detached' });

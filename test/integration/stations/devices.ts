@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import t from 'tap';
 import { stationAsSong } from '../../../lib/playback/station-id.ts';
 import { createMedia } from '../../../peer/speakers/renderer-media.ts';
-import { saveStation } from '../../../peer/features/stations/manage.ts';
+import { addStation } from '../../../peer/features/stations/manage.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
 import { head, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
@@ -25,7 +25,7 @@ async function rawResponse(url: string, userAgent: string): Promise<string> {
 t.test('only Sonos and Cast devices get a station in chunks', async (t) => {
   const peer = await settledPeer(t, await home(t), { internet: TEST_INTERNET });
   const { url } = await stationServer(t, { '/': (socket) => socket.write(head('audio/mpeg') + AUDIO) });
-  const { id } = await saveStation(peer.core, { name: 'FM', url });
+  const { id } = await addStation(peer.core, { name: 'FM', url });
   const device = { renderer: await (await MockRenderer.start(t)).client(), contentTypes: [] };
   const media = await createMedia(peer.speakerHost, device, stationAsSong({ id, name: 'FM' }), 0);
   for (const userAgent of ['Kodi/20.1 (X11; Linux x86_64)', 'SEC_HHP_[TV] Samsung/1.0 DLNADOC/1.50', '']) {

@@ -53,6 +53,22 @@ t.test('only an owner who enters a local address allows it', async (t) => {
   t.strictSame(await listed(), ['Attic (local)', 'Loft'], 'a new address loses the permission, and frees the old one');
 });
 
+t.test('adding an address that is listed changes nothing, in any client', async (t) => {
+  const { id } = await add(as.Ben, { name: 'Jazz', url: JAZZ, homePage: JAZZ });
+  t.match(await add(as.Nora, { name: 'Mine', url: JAZZ.replace('radio', 'RADIO'), homePage: '' }), {
+    id,
+    listedAs: 'Jazz',
+  });
+  await apps.Ben.ask('createInternetRadioStation', { name: 'App', streamUrl: JAZZ });
+  t.strictSame((await as.Ben.ask('GET /api/stations')).json, [{ id, name: 'Jazz', url: JAZZ, homePage: JAZZ }]);
+
+  await as.Ben.ask('POST /api/stations/import', { body: { content: btoa(`#EXTINF:-1,Attic\n${LOCAL}`) } });
+  t.match(await add(as.Ben, { name: 'Mine', url: LOCAL }), { listedAs: 'Attic' });
+  t.strictSame(await listed(), ['Attic', 'Jazz'], "a member doesn't allow a local address this way");
+  await add(as.Nora, { name: 'Mine', url: LOCAL });
+  t.strictSame(await listed(), ['Attic (local)', 'Jazz']);
+});
+
 t.test('music apps manage stations, and bad input changes nothing', async (t) => {
   await apps.Ben.ask('createInternetRadioStation', { name: 'Jazz', streamUrl: JAZZ, homepageUrl: JAZZ });
   const all = async () => (await apps.Gil.ask('getInternetRadioStations')).internetRadioStations.internetRadioStation;

@@ -8,9 +8,10 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { showError } from '../../components/toast.tsx';
 import { stationsPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { addStation } from './add-station.ts';
 
 const add = ({ name, url, homePage }: FoundStationJson): void =>
-  void api('POST /api/stations', { body: { name, url, homePage, publicOnly: true } }).catch(showError);
+  void addStation({ name, url, homePage, publicOnly: true }).catch(showError);
 
 export function Directory({ stations }: { readonly stations: readonly StationJson[] }): VNode {
   const typed = useSignal('');

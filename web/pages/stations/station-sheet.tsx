@@ -7,6 +7,7 @@ import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { stationsPage as words } from '../../locales/later-texts.ts';
+import { addStation } from './add-station.ts';
 
 export function StationSheet({ station }: { readonly station?: StationJson }): VNode {
   const { name = '', url = '', homePage = '' } = station ?? {};
@@ -15,8 +16,8 @@ export function StationSheet({ station }: { readonly station?: StationJson }): V
   const save = (event: Event): void => {
     event.preventDefault();
     void attempt(async () => {
-      if (station) await api('POST /api/stations/:id/edit', { params: station, body: typed.value });
-      else await api('POST /api/stations', { body: typed.value });
+      if (!station) return addStation(typed.value);
+      await api('POST /api/stations/:id/edit', { params: station, body: typed.value });
       closeSheet();
     });
   };

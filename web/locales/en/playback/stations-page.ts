@@ -14,6 +14,7 @@ export const stationsPage = {
   findMore: 'Searching sends your words to Radio Browser, a public directory on the internet.',
   noResults: 'No stations found.',
   added: 'Added',
+  listedAs: (name: string) => `Already listed as ${name}`,
   play: (name: string) => `Play ${name}`,
   edit: (name: string) => `Edit ${name}`,
   addNamed: (name: string) => `Add ${name}`,

@@ -15,6 +15,7 @@ export const stationsPage: typeof english.stationsPage = {
   findMore: 'Al buscar, tus palabras se envían a Radio Browser, un directorio público de internet.',
   noResults: 'No se han encontrado emisoras.',
   added: 'Añadida',
+  listedAs: (name) => `Ya está en la lista como ${name}`,
   play: (name) => `Reproducir ${name}`,
   edit: (name) => `Editar ${name}`,
   addNamed: (name) => `Añadir ${name}`,

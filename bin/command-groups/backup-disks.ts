@@ -25,7 +25,7 @@ export function declareBackupDisks(program: Command): void {
     .argument('<dir>', 'Folder on the disk', filePath)
     .option('--with-data', "Include everyone's playlists, likes and history, unencrypted")
     .option('--no-with-data', 'Back up only the music')
-    .option('--yes', "Don't ask before starting a second backup beside another library's")
+    .option('--yes', "Don't ask before creating the folder or starting a second backup")
     .option('--json', 'Output the disk as JSON')
     .addHelpText(
       'after',

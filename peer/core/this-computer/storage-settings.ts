@@ -13,7 +13,7 @@ import type { Log } from '../../../lib/log.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { backupRootsIn } from '../../../storage/backup-disk/layout.ts';
 import { cannotWrite, DiskError, diskProblem, FAT_LIMIT, isFolderFull } from '../../../storage/disks/disk-error.ts';
-import { makeFolder } from '../../../storage/files/durable.ts';
+import { exists, makeFolder } from '../../../storage/files/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
@@ -25,7 +25,7 @@ import type { ConnectedDisk } from '../../backup-disks/connected-disk.ts';
 import { isFullCopy, type ReleasedOption, translateOption } from '../../backup-disks/released-options.ts';
 import { describeDrives, shownDiskJson } from '../../backup-disks/storage-json.ts';
 import { safeName } from '../../recovery/file-names.ts';
-import { isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
+import { fullPathOf, isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { type CacheLocation, fullCopyBytes } from '../settings/cache-location.ts';
 import type { CurrentNetwork } from '../networks/current.ts';
 import type { Settings } from '../settings/settings.ts';
@@ -49,6 +49,11 @@ export interface StorageSettingsOptions {
   readonly onChange: () => void;
   /** Called after the monthly check for damage has been turned on or off. */
   readonly onVerifyChange: () => Promise<void>;
+}
+
+interface DiskChoices {
+  readonly beside?: boolean | undefined;
+  readonly mustExist?: boolean | undefined;
 }
 
 export class StorageSettings {
@@ -200,12 +205,12 @@ export class StorageSettings {
     return describeDrives(await listDrives(), (await current.session()).backupDisks.connected);
   }
 
-  /** @throws PeerError BAD_USAGE, DATA_FOLDER_UNUSABLE, EXISTS */
-  addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<StorageJson> {
+  /** @throws PeerError BAD_USAGE, DATA_FOLDER_UNUSABLE, EXISTS, NOT_FOUND */
+  addDisk(typed: string, options: DiskChoices): Promise<StorageJson> {
     return this.#changeAndDescribe(() => this.#addDisk(typed, options));
   }
 
-  async #addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<void> {
+  async #addDisk(typed: string, options: DiskChoices): Promise<void> {
     const { location, settings, current } = this.#options;
     const folder = resolve(expandHome(typed));
     const holdsCache = location.isChosen && dirname(location.chosenFolder) === folder;
@@ -224,6 +229,10 @@ export class StorageSettings {
           `the backup in ${folder} is missing; connect its disk, or choose another folder`,
           { reason: 'diskNotConnected' },
         );
+
+      // Any other error is left to `writableFolder`, which explains it.
+      if (options.mustExist && !(await exists(fullPathOf(typed)).catch(() => true)))
+        throw new PeerError('NOT_FOUND', `${folder} doesn't exist; check the path, and that its disk is connected`);
       if (!hasBackup) await writableFolder(typed);
 
       const otherDisks = backupDisks.connected.map(({ root }) => root).filter((root) => root !== folder);

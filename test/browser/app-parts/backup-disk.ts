@@ -73,6 +73,11 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.locator('.attention').getByRole('button', { name: 'Add backup disk' }).tap();
   await dialog.getByText('Connect a disk to laptop').waitFor();
+  watch.expect(/status of 404.*storage\/disks$/);
+  await dialog.getByRole('textbox').fill(`${disk}D`);
+  await dialog.getByRole('button', { name: 'Start backup' }).tap();
+  await dialog.getByRole('button', { name: 'Create folder and start' }).waitFor();
+  t.notOk((await readdir(dirname(disk))).includes('REDD'), 'a mistyped path is questioned');
   drives.push(disk);
   await dialog.getByRole('radio', { name: /^RED .* free of / }).check();
   t.strictSame(await faultsOf(page), []);

@@ -50,7 +50,7 @@ appTest('the songs of a removed music folder are called no longer shared', async
   await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
   const hall = await computer(t, 'hall', folders);
   await hall.api.act('playlists', { name: 'Mornings' });
-  await hall.run('backup-disk', 'add', join(dirname((await home(t)).music), 'RED'));
+  await hall.run('backup-disk', 'add', join(dirname((await home(t)).music), 'RED'), '--yes');
   await settled(hall);
   await hall.peer.core.folders.remove(folders.music);
 

@@ -1,6 +1,6 @@
 // `backup-disk`, and what it asks about playlists, likes and history.
 import { existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
+import { mkdir, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
@@ -15,6 +15,7 @@ async function laptopAndDisk(t: Test, { isPrivate = false } = {}) {
   if (isPrivate) await laptop.run('house', 'close');
   const { music: media } = await home(t);
   const disk = join(media, 'My disk');
+  await mkdir(disk);
   return {
     laptop,
     media,
@@ -66,7 +67,7 @@ t.test('a private house needs an answer before anything is written, and --yes is
     code: 1,
     stderr: /unencrypted.*cancelled/s,
   });
-  t.notOk(existsSync(disk));
+  t.strictSame(await readdir(disk), []);
 
   t.match(await answering('n\n', 'add', disk), { code: 0 });
   t.match(await laptop.run('backup-disk', 'add', disk), { code: 0 }, 'a script may add that disk again');
@@ -104,4 +105,19 @@ t.test('an empty folder name is refused', async (t) => {
   const { laptop, choices } = await laptopAndDisk(t);
   t.match(await laptop.run('backup-disk', 'add', ''), { code: 2, stderr: /folder name is empty/ });
   t.strictSame(await choices(), []);
+});
+
+t.test('a folder that does not exist is only created if someone agrees', async (t) => {
+  const { laptop, media, answering, choices } = await laptopAndDisk(t);
+  const mistyped = join(media, 'My dsik', 'music');
+  t.match(await laptop.run('backup-disk', 'add', mistyped), { code: 4, stderr: /doesn't exist.*add --yes/s });
+  t.match(await answering('\n', 'add', mistyped), { code: 4, stderr: /Create this folder\?/ });
+  const args = ['storage', '--full-copy', '--folder', mistyped, '--data', laptop.data];
+  t.match(await carryOut({ args, input: 'n\n', isTerminal: true }), { code: 4, stderr: /Create this folder\?/ });
+  t.match(await carryOut({ args, input: '' }), { code: 4, stderr: /add --yes/ }, 'a script never agrees');
+  t.strictSame([existsSync(join(media, 'My dsik')), await choices()], [false, []]);
+
+  t.match(await answering('y\n', 'add', mistyped), { code: 0 });
+  t.match(await laptop.run('backup-disk', 'add', join(media, 'Another'), '--yes'), { code: 0 });
+  t.strictSame(await choices(), [true, true]);
 });

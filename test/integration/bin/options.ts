@@ -28,8 +28,8 @@ t.test('backup-disk does what storage does, which keeps its own default', async 
   const { music: media } = await home(t);
   const current = join(media, 'RED');
   const byStorage = join(media, 'BLUE');
-  t.match(await laptop.run('backup-disk', 'add', current), { code: 0 });
-  t.match(await laptop.run('storage', '--full-copy', '--folder', byStorage), { code: 0 });
+  t.match(await laptop.run('backup-disk', 'add', current, '--yes'), { code: 0 });
+  t.match(await laptop.run('storage', '--full-copy', '--folder', byStorage, '--yes'), { code: 0 });
   const disks = await caughtUp(laptop);
   t.strictSame(await musicOn(current), await hashesIn(laptop.music));
   t.strictSame(await musicOn(byStorage), await musicOn(current));

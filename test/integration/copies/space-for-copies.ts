@@ -145,7 +145,7 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   const cached = await heldBy(laptop);
   await nas.api.post('network/set', { copies: 1 });
   const disk = join(dirname(laptop.music), 'usb');
-  t.match(await laptop.run('storage', '--full-copy', '--folder', disk), {
+  t.match(await laptop.run('storage', '--full-copy', '--folder', disk, '--yes'), {
     code: 0,
     stdout: /usb.spotify-peer backup/,
   });
@@ -178,7 +178,7 @@ t.test(
     const before = await hashesIn(nas.music);
     const disk = join(dirname(nas.music), 'usb');
     t.match(await nas.run('storage', '--cache', '50'), { code: 2, stderr: /add a unit to the size, as in 50GB/ });
-    await nas.run('storage', '--full-copy', '--folder', disk);
+    await nas.run('storage', '--full-copy', '--folder', disk, '--yes');
     await eventually(async () => /complete, 8 songs/.test((await nas.run('storage')).stdout), true);
     const laptop = await computer(t, 'laptop', undefined, { cacheBytes: 0 });
     await laptop.run('storage', '--folder', disk);

@@ -101,7 +101,7 @@ t.test('a copy shows and restores a picture that was added later, while its comp
   const holder = await computer(t, 'holder', folders);
   const attic = await computer(t, 'attic');
   const disk = join(dirname(attic.music), 'usb');
-  await attic.run('storage', '--full-copy', '--folder', disk);
+  await attic.run('storage', '--full-copy', '--folder', disk, '--yes');
   await protectedSongs(holder, 3);
   await writeFile(picture, ADA);
   const files = await hashesIn(holder.music);

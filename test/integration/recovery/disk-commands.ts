@@ -21,7 +21,7 @@ async function withDisk(t: Test, titles: readonly string[], clock = new Skipping
   for (const title of titles) await writeSong(folders, title);
   const laptop = await computer(t, 'laptop', folders, { clock });
   const disk = join(dirname((await home(t)).music), 'RED');
-  const { code, stderr } = await laptop.run('storage', '--full-copy', '--folder', disk);
+  const { code, stderr } = await laptop.run('storage', '--full-copy', '--folder', disk, '--yes');
   t.strictSame({ code, stderr }, { code: 0, stderr: '' });
   await settled(laptop);
   return { laptop, disk };

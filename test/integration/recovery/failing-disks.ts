@@ -30,7 +30,7 @@ t.test('a disk that cannot take the copies is named with the cause', async (t) =
 
 t.test('a disk that root owns takes a full copy', async (t) => {
   suite.teardown(failWith('EPERM', beside(''), ['fchmod', 'fchown', 'futimes', 'link']).resume);
-  t.match(await laptop.run('storage', '--full-copy', '--folder', disk), { code: 0 });
+  t.match(await laptop.run('storage', '--full-copy', '--folder', disk, '--yes'), { code: 0 });
   t.same(...(await eventually(songsOnDisk, 1)));
 });
 

@@ -44,7 +44,7 @@ async function withDisk(t: Test) {
   await fill(folders.music, FILES);
   const laptop = await computer(t, 'laptop', folders);
   const disk = beside(laptop, 'usb');
-  await laptop.run('storage', '--full-copy', '--folder', disk);
+  await laptop.run('storage', '--full-copy', '--folder', disk, '--yes');
   const files = await hashesIn(laptop.music);
   await holds(t, disk, files);
   return { laptop, disk, files };

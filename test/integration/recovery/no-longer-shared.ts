@@ -26,7 +26,7 @@ t.test('every computer tells the songs of a dropped folder from deleted ones, un
   const memos = await album(folders, 'Memos', ['Diary']);
   const first = await computer(t, 'laptop', folders);
   const hall = await computer(t, 'hall');
-  await first.run('backup-disk', 'add', join(dirname((await home(t)).music), 'RED'));
+  await first.run('backup-disk', 'add', join(dirname((await home(t)).music), 'RED'), '--yes');
   await protectedSongs(first, 7);
   await settled(first, hall);
   await first.peer.stop();

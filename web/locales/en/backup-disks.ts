@@ -20,6 +20,8 @@ export const backupDisks = {
   onlyMusic: 'No, only music',
   start: 'Start backup',
   taken: 'This disk has a backup of another library. You can restore it, or start a second backup beside it.',
+  noSuchFolder: 'This folder doesn’t exist. Check the path, and that its disk is connected.',
+  create: 'Create folder and start',
   restore: 'Restore backup',
   beside: 'Start second backup',
   states: {

@@ -19,6 +19,8 @@ export const backupDisks: Texts['backupDisks'] = {
   onlyMusic: 'No, solo la música',
   start: 'Iniciar respaldo',
   taken: 'Este disco tiene un respaldo de otra biblioteca. Puedes restaurarlo o crear un segundo respaldo a su lado.',
+  noSuchFolder: 'Esta carpeta no existe. Comprueba la ruta y que su disco esté conectado.',
+  create: 'Crear carpeta y empezar',
   restore: 'Restaurar respaldo',
   beside: 'Crear segundo respaldo',
   states: {

@@ -25,12 +25,14 @@ function AddDiskSheet(): VNode {
   const chosen = useSignal('');
   const isOpen = session.value?.open === true;
   const withData = useSignal(isOpen);
-  /** The folder that turned out to have another library's backup. */
-  const taken = useSignal<string | undefined>(undefined);
+  /** The folder that turned out to have another library's backup, or not to exist. */
+  const refused = useSignal<{ readonly folder: string; readonly code: string } | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
 
   const folder = chosen.value.trim();
-  const isTaken = taken.value === folder;
+  const refusal = refused.value?.folder === folder && refused.value.code;
+  const isTaken = refusal === 'EXISTS';
+  const isMissing = refusal === 'NOT_FOUND';
   const keepsChoice = drives.value?.some(({ path, isInUse }) => isInUse && path === folder);
 
   useEffect(() => {
@@ -39,21 +41,21 @@ function AddDiskSheet(): VNode {
     return pollWhileVisible(list, DRIVES_MS);
   }, []);
 
-  const add = async (beside: boolean): Promise<void> => {
+  const add = async (choices: { readonly beside?: true; readonly mustExist?: true }): Promise<void> => {
     try {
       await apiHere('POST /api/storage/disks', {
-        body: { folder, withData: keepsChoice ? undefined : withData.value, beside },
+        body: { folder, withData: keepsChoice ? undefined : withData.value, ...choices },
       });
       changes.cache.value += 1;
       closeSheet();
     } catch (error) {
-      if (!(error instanceof ApiError && error.code === 'EXISTS')) throw error;
-      taken.value = folder;
+      if (!(error instanceof ApiError && ['EXISTS', 'NOT_FOUND'].includes(error.code))) throw error;
+      refused.value = { folder, code: error.code };
     }
   };
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (!isTaken) return void attempt(() => add(false));
+    if (!isTaken) return void attempt(() => add({ mustExist: true }));
     closeSheet();
     navigate(withQuery('/restore', { from: folder }));
   };
@@ -90,9 +92,9 @@ function AddDiskSheet(): VNode {
             save={(isOn) => (withData.value = isOn)}
           />
         )}
-        {isTaken && (
+        {refusal && (
           <p class="setting-note" role="alert">
-            {words.taken}
+            {isTaken ? words.taken : words.noSuchFolder}
           </p>
         )}
         {fault}
@@ -100,7 +102,8 @@ function AddDiskSheet(): VNode {
           <Button type="submit" class="main" aria-disabled={isBusy}>
             {isTaken ? words.restore : words.start}
           </Button>
-          {isTaken && <Button onClick={() => void attempt(() => add(true))}>{words.beside}</Button>}
+          {isTaken && <Button onClick={() => void attempt(() => add({ beside: true }))}>{words.beside}</Button>}
+          {isMissing && <Button onClick={() => void attempt(() => add({}))}>{words.create}</Button>}
           <Button onClick={closeSheet}>{backups.cancel}</Button>
         </div>
       </form>

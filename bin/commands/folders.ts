@@ -85,11 +85,15 @@ export async function remove(typed: string, options: FolderOptions & { readonly 
   if (options.missing) return trashLost(client, path, options);
 
   const before = await client.api('GET /api/folders');
+  const inbox = await client.api('GET /api/inbox');
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
 
   if (options.json) return print(JSON.stringify(folders));
+
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
   const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
+  if (removed && removed.path === inbox.musicFolder)
+    print(`Uploads went to this folder, and are now off. To accept them again, run: ${program} folders inbox DIR`);
   if (removed?.isInBackup)
     return print(`Its songs stay in the backup. To restore them, run: ${program} restore --from DISK --to DIR`);
   print(`Songs that no other folder has go to the trash, unless their files are missing.`);

@@ -24,13 +24,16 @@ const undoKey = string({ pattern: '^[0-9a-f]{32}$' });
 const size = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
 const computer = { id, name: text };
 
-const InboxSettingSchema = object({
-  path: { ...nullable(text), description: 'Null if this computer accepts no uploads' },
-  suggestedPath: text,
-  quotaBytes: count,
-  usedBytes: { ...count, description: 'Size of everything in the folder, and of unfinished uploads' },
-  isMissing: { ...flag, description: "Whether the folder can't be found, as when its disk is unplugged" },
-});
+const InboxSettingSchema = object(
+  {
+    path: { ...nullable(text), description: 'Null if this computer accepts no uploads' },
+    suggestedPath: text,
+    quotaBytes: count,
+    usedBytes: { ...count, description: 'Size of everything in the folder, and of unfinished uploads' },
+    isMissing: { ...flag, description: "Whether the folder can't be found, as when its disk is unplugged" },
+  },
+  { musicFolder: { ...text, description: 'The music folder that it is in. Removing that one turns uploads off.' } },
+);
 export type InboxSettingJson = Infer<typeof InboxSettingSchema>;
 
 const AlbumSchema = object({
@@ -106,6 +109,7 @@ const UploadSchema = object(
   {
     undoKey: { ...undoKey, description: 'Only from POST /api/uploads. In an open house, it proves who uploaded.' },
     isUndone: { ...flag, description: 'Whether it was undone, and not put back completely' },
+    isRemoved: { ...flag, description: 'Whether some of its songs have left the library, as with their music folder' },
   },
 );
 export type UploadJson = Infer<typeof UploadSchema>;

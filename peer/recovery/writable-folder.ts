@@ -59,16 +59,20 @@ export async function ignoresCase(folder: string): Promise<boolean> {
 const realPathsOf = (paths: readonly string[]): Promise<string[]> =>
   Promise.all(paths.map((path) => realpath(path).catch(() => path)));
 
-/** Whether a folder is in a music folder, and the scanner's rules don't exclude it. */
-export async function isSharedIn(folder: string, musicFolders: readonly string[]): Promise<boolean> {
+/** The innermost music folder that a folder is in, unless the scanner's rules exclude it. */
+export async function musicFolderOf(folder: string, musicFolders: readonly string[]): Promise<string | undefined> {
   // The music folders that seem to contain it are tried first, because the disk of any other may hang.
   const rank = (root: string): number => (folder.startsWith(root) ? 0 : 1);
-  for (const musicFolder of musicFolders.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const musicFolder of musicFolders.toSorted((a, b) => rank(a) - rank(b) || b.length - a.length)) {
     const [path = folder, root = musicFolder] = await realPathsOf([folder, musicFolder]);
-    if (await isSharedWith(path, { root })) return true;
+    if (await isSharedWith(path, { root })) return musicFolder;
   }
-  return false;
+  return undefined;
 }
+
+/** Whether a folder is in a music folder, and the scanner's rules don't exclude it. */
+export const isSharedIn = async (folder: string, musicFolders: readonly string[]): Promise<boolean> =>
+  (await musicFolderOf(folder, musicFolders)) !== undefined;
 
 /** Whether a folder is one of the others, or inside one. */
 export async function isWithin(folder: string, others: readonly string[]): Promise<boolean> {

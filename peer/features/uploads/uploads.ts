@@ -13,7 +13,13 @@ import { containsFolder } from '../../../storage/gate/contains-folder.ts';
 import { mkdir, realpath } from '../../../storage/gate/fs.ts';
 import { LongRequests } from '../../recovery/long-requests.ts';
 import { type Outcome, shownName, stopped, stoppedBy } from '../../recovery/outcome.ts';
-import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
+import {
+  isSharedIn,
+  isWithin,
+  musicFolderOf,
+  withTypedFolders,
+  writableFolder,
+} from '../../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
 import type { UploadContext } from './context.ts';
 import { Inbox } from './inbox.ts';
@@ -127,7 +133,15 @@ export class MusicUploads {
     const music = this.#context.musicFolders().find((folder) => !folder.split(sep).some(hasBackupName));
     const suggestedPath = path ?? join(music ?? join(homedir(), 'Music'), 'Uploads');
     const isOn = isMissing || (await this.#local.accepts());
-    return { path: isOn ? path : null, suggestedPath, quotaBytes, usedBytes, isMissing };
+    const musicFolder = path !== null && !isMissing && (await musicFolderOf(path, this.#context.musicFolders()));
+    return {
+      path: isOn ? path : null,
+      suggestedPath,
+      quotaBytes,
+      usedBytes,
+      isMissing,
+      ...(musicFolder && { musicFolder }),
+    };
   }
 
   /** @throws PeerError BAD_USAGE */

@@ -57,3 +57,17 @@ t.test('a verified copy does not count once its computer is unplugged, even befo
   unplug(t);
   t.equal((await report()).mayDelete, 'nothing');
 });
+
+t.test('removing the music folder for uploads says that they are off, and nobody waits for copies', async (t) => {
+  const nas = await computer(t, 'nas');
+  await computer(t, 'hall');
+  await nas.run('folders', 'inbox', join(nas.music, 'Uploads'));
+  const { id, isRemoved } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
+  t.notOk(isRemoved, 'a song that waits for the scan');
+  const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
+  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+
+  t.match((await nas.run('folders', 'remove', nas.music)).stdout, 'Uploads went to this folder, and are now off');
+  const { value } = await until('the song has left', SOON_MS, report, ({ albums }) => albums[0]?.id === null);
+  t.match(value, { isRemoved: true, isCopying: false, mayDelete: 'nothing' });
+});

@@ -128,6 +128,7 @@ export const folders = {
   removeMore: (folder: string): string =>
     `Songs that are only in ${folder} will leave the library for everyone, unless their files are missing. Your files won’t be deleted. For up to 30 days, everyone can still see the titles in the trash, and other computers keep their copies. To delete those sooner, empty the trash.`,
   inBackup: 'Inside a backup, which isn’t updated while you share this folder',
+  removeUploads: 'Uploads go to this folder, so this computer will stop accepting them.',
   removeInBackup: (folder: string): string =>
     `Songs that are only in ${folder} will leave the library for everyone. They stay in the backup, from which you can restore them.`,
   show: 'Show folder and file names',

@@ -54,6 +54,7 @@ export const uploads = {
     `has ${number(held)} of ${songs(all)}, ${number(verified)} verified`,
   advice: {
     wait: ['Keep your copy for now.', 'Your computers are still copying and verifying the songs.'],
+    removed: ['Keep your copy.', 'Songs from this upload are no longer in the library.'],
     keep: [
       'Keep your copy.',
       'The songs aren’t backed up yet. Check that a second computer or a backup disk is connected and has room.',

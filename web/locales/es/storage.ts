@@ -135,6 +135,7 @@ export const folders: Texts['folders'] = {
   removeMore: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos, salvo que falten sus archivos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en la papelera y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía la papelera.`,
   inBackup: 'Está dentro de un respaldo, que no se actualiza mientras compartas esta carpeta',
+  removeUploads: 'Las subidas van a esta carpeta, así que este ordenador dejará de aceptarlas.',
   removeInBackup: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,
   show: 'Mostrar nombres de carpetas y archivos',

@@ -53,6 +53,7 @@ export const uploads: Texts['uploads'] = {
   holds: (held, all, verified) => `tiene ${number(held)} de ${songs(all)}, ${verifiedSongs(verified)}`,
   advice: {
     wait: ['Conserva tu copia por ahora.', 'Tus ordenadores aún están copiando y verificando las canciones.'],
+    removed: ['Conserva tu copia.', 'Hay canciones de esta subida que ya no están en la biblioteca.'],
     keep: [
       'Conserva tu copia.',
       'Las canciones aún no tienen respaldo. Comprueba que hay otro ordenador o un disco de respaldo conectado y con espacio.',

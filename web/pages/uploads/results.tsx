@@ -54,8 +54,9 @@ function Files({ title, files, isOpen = false }: FilesProps): VNode | null {
   );
 }
 
-function Copies({ holders, songs, mayDelete, isCopying, results }: UploadJson): VNode {
-  const [advice, reason] = words.advice[mayDelete !== 'nothing' ? mayDelete : isCopying ? 'wait' : 'keep'];
+function Copies({ holders, songs, mayDelete, isCopying, isRemoved, results }: UploadJson): VNode {
+  const whyKeep = isRemoved ? 'removed' : isCopying ? 'wait' : 'keep';
+  const [advice, reason] = words.advice[mayDelete !== 'nothing' ? mayDelete : whyKeep];
   return (
     <>
       <ul aria-label={words.holders}>

@@ -2,7 +2,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { printable } from '../output/text.ts';
+import { plural, printable } from '../output/text.ts';
 import { findComputer } from '../resolve/peer.ts';
 import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
@@ -48,6 +48,8 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
       `It can rejoin through any of your computers that trusts its network. On those, run: ${program} house untrust`
     : `Removed any songs that only ${name} had. They will reappear if it comes back online.`;
   process.stdout.write(`${outcome}\n${hint}`);
+  if (computer.alarms)
+    process.stdout.write(`Turned off ${plural(computer.alarms, 'alarm')} that had no other speaker than ${name}.\n`);
   if (successor) process.stdout.write(await successorLine(client, successor));
   const people = await peopleResetOn(client, computer.id);
   if (people !== '')

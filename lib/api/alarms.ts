@@ -21,16 +21,19 @@ const optional = {
   isOn: flag,
 };
 
-const AlarmSchema = object({
-  id,
-  ...required,
-  ...optional,
-  deviceName: text,
-  musicName: { ...nullable(text), description: 'Null if the alarm will shuffle the library' },
-  nextAtMs: nullable(time),
-  missedAtMs: { ...nullable(time), description: 'Set if it did not ring the last time that it was due' },
-  warning: nullable(oneOf(['noSpeaker', 'usesFallback', 'noMusic'])),
-});
+const AlarmSchema = object(
+  {
+    id,
+    ...required,
+    ...optional,
+    deviceName: text,
+    musicName: { ...nullable(text), description: 'Null if the alarm will shuffle the library' },
+    nextAtMs: nullable(time),
+    missedAtMs: { ...nullable(time), description: 'Set if it did not ring the last time that it was due' },
+    warning: nullable(oneOf(['noSpeaker', 'usesFallback', 'noMusic'])),
+  },
+  { needsSpeaker: { ...flag, description: "Whether it is off because its speaker's computer was forgotten" } },
+);
 export type AlarmJson = Infer<typeof AlarmSchema>;
 
 const RingSchema = object({ id, deviceName: text, isOwn: flag, snoozedUntilMs: nullable(time) });

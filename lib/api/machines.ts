@@ -25,6 +25,7 @@ const ComputersSchema = array(
     },
     {
       replacedBy: { ...nullable(id), description: 'The computer that took its place. Absent up to release 0.6.' },
+      alarms: { ...count, description: "Everyone's alarms that forgetting it would leave without a speaker" },
       forgetKeepsOut: {
         ...flag,
         description: 'Whether it is on an untrusted network, from which it could not rejoin after being forgotten',

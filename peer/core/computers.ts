@@ -2,7 +2,13 @@
 // their songs.
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { PeerId } from '../../lib/ids.ts';
+import { dependsOn } from '../playback/outage.ts';
+import { dueTimes } from '../user-data/alarms/schedule.ts';
 import type { Session } from './session/session.ts';
+
+/** The computers that were forgotten, and haven't come back. */
+export const forgottenComputers = ({ catalog, members }: Session): PeerId[] =>
+  catalog.forgotten.filter((peer) => !members.isOnline(peer));
 
 export async function computersOf(session: Session, nameOf: (peer: PeerId) => string): Promise<ComputerJson[]> {
   const { catalog, household, neighbours, replica } = session;
@@ -17,6 +23,13 @@ export async function computersOf(session: Session, nameOf: (peer: PeerId) => st
     ...library.holderCounts.flatMap(([{ copiers }]) => copiers),
     ...[...replica.origins.keys()].filter((peer) => nameOf(peer) !== ''),
   ]);
+
+  const { alarms } = session.people;
+  const forgotten = forgottenComputers(session);
+  const alarmsOn = alarms
+    .all()
+    .filter((alarm) => dueTimes(alarm, alarms.now()).next !== undefined && !dependsOn(alarm, forgotten));
+
   return Array.from(ids, (id) => ({
     id,
     name: nameOf(id) || (members.find(({ peer }) => peer === id)?.name ?? ''),
@@ -25,5 +38,6 @@ export async function computersOf(session: Session, nameOf: (peer: PeerId) => st
     replacedBy: (catalog.isForgotten(id) && catalog.currentComputer(id)) || null,
     forgetKeepsOut: neighbours.perimeter.admitsOnlyAsKnown(id, members.find(({ peer }) => peer === id)?.address?.host),
     files: files.get(id) ?? 0,
+    alarms: alarmsOn.filter((alarm) => dependsOn(alarm, [id, ...forgotten])).length,
   }));
 }

@@ -5,6 +5,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Alarm } from '../user-data/alarms/alarm-records.ts';
 import { dueTimes } from '../user-data/alarms/schedule.ts';
 import type { Activity } from './activity.ts';
+import { speakerIdOf } from './open-devices.ts';
 
 type Activities = ReadonlyMap<PeerId, Activity>;
 
@@ -39,6 +40,15 @@ export function strandedAlarms(
   return alarms.filter(
     (alarm) => dueTimes(alarm, now).next !== undefined && ringsOn(before, alarm) && !ringsOn(after, alarm),
   );
+}
+
+/** Whether an alarm's speaker, and its fallback if it has one, belong to these computers. */
+export function dependsOn(
+  { device, fallback }: Pick<Alarm, 'device' | 'fallback'>,
+  computers: readonly PeerId[],
+): boolean {
+  const speakers = computers.map(speakerIdOf);
+  return speakers.includes(device) && speakers.includes(fallback ?? device);
 }
 
 interface Sources {

@@ -1,27 +1,13 @@
-// The names that the app shows for computers. Two can have the same one, such as "raspberrypi", so each of those is
-// shown with the start of its ID.
+// The names that the app shows for computers, which differ even if their real names don't.
 import { signal } from '@preact/signals';
 import type { StatusJson } from '../../lib/api/status.ts';
-
-interface Named {
-  readonly id?: string | undefined;
-  readonly name: string;
-}
-
-/** Characters of the ID that are shown beside a shared name, and in place of an unknown one. */
-const ID_CHARACTERS = { beside: 4, alone: 8 };
+import { distinctName, type Named } from '../../lib/distinct-name.ts';
 
 /** The network's computers, under their real names. */
 const known = signal<readonly Named[]>([]);
 
 /** Use this for every computer that doesn't come from `status`, whose names are distinct already. */
-export function shownName({ id, name }: Named): string {
-  if (id === undefined) return name;
-  if (name === '') return id.slice(0, ID_CHARACTERS.alone);
-
-  const isShared = known.value.some((other) => other.name === name && other.id !== id);
-  return isShared ? `${name} (${id.slice(0, ID_CHARACTERS.beside)})` : name;
-}
+export const shownName = (computer: Named): string => distinctName(computer, known.value);
 
 /** Learns the computers' names. @returns the status with their shown names, wherever it mentions one by `id` and `name` */
 export function withShownNames(status: StatusJson): StatusJson {

@@ -123,6 +123,7 @@ export async function list(options: ProfileOptions): Promise<void> {
 
   for (const alarm of alarms) {
     if (alarm.missedAtMs) print(`Missed alarm: ${when(alarm.missedAtMs, alarm)}`);
+    if (alarm.needsSpeaker) print(`The ${alarm.time} alarm is off, because its speaker's computer was forgotten.`);
     if (alarm.warning) print(`The ${alarm.time} alarm ${WARNINGS[alarm.warning]}.`);
   }
 }

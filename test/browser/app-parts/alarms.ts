@@ -37,6 +37,18 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   await page.locator('.alarms :focus').waitFor();
 });
 
+appTest('without a speaker, Add alarm leads to the speaker setting', async (t, watch) => {
+  const peer = await settledPeer(t, await home(t));
+  const page = await watch.visit(`${peer.httpUrl}/alarms`, { name: 'Anna', loginLink: peer.loginLink() });
+  await page.getByRole('button', { name: 'Add alarm' }).click();
+  await page.getByRole('link', { name: 'Speaker settings' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await page
+    .locator('#computer')
+    .getByRole('switch', { name: /speaker/i })
+    .waitFor();
+});
+
 appTest('a guest is told why there are no alarms to set', async (t, watch) => {
   const peer = await settledPeer(t, await home(t));
   await makePrivate(peer);

@@ -1,5 +1,6 @@
 // Texts of a computer's page.
 import { common } from './common.ts';
+import { number, plural } from './intl.ts';
 
 export const thisComputer = {
   title: 'This computer',
@@ -55,6 +56,8 @@ export const thisComputer = {
   nothingLost: 'No songs will leave your library.',
   notCounted: (name: string): string =>
     `${name} can’t be reached, so music added to it since it was last online isn’t counted. Check it before you erase it.`,
+  alarmsOff: (alarms: number): string =>
+    `${plural(alarms, { one: 'An alarm uses', other: `${number(alarms)} alarms use` })} its speaker, and will be turned off.`,
   copiesStay: 'Songs that have a copy stay, and restoring turns them back into files.',
   restoreFirst: 'Restore first',
   resetsLost: (name: string): string => `Only ${name} can reset some passwords. Log in as an owner to take that over.`,

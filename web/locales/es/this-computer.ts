@@ -1,6 +1,7 @@
 import type { Texts } from '../en/types.ts';
 import { common } from './common.ts';
 import { networkTrouble } from './diagnostics.ts';
+import { number, plural } from './intl.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
   ...networkTrouble.causes,
@@ -63,6 +64,11 @@ export const thisComputer: Texts['thisComputer'] = {
   nothingLost: 'Ninguna canción saldrá de tu biblioteca.',
   notCounted: (name) =>
     `${name} no responde, así que no se cuenta la música añadida desde su última conexión. Revísalo antes de borrarlo.`,
+  alarmsOff: (alarms) =>
+    plural(alarms, {
+      one: 'Una alarma usa su altavoz y se desactivará.',
+      other: `${number(alarms)} alarmas usan su altavoz y se desactivarán.`,
+    }),
   copiesStay: 'Las canciones con copia se quedan, y al restaurarlas vuelven a ser archivos.',
   restoreFirst: 'Restaurar antes',
   resetsLost: (name) => `Solo ${name} puede restablecer algunas contraseñas. Entra como propietario para sustituirlo.`,

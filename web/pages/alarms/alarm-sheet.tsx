@@ -13,6 +13,7 @@ import { language } from '../../locales/language.ts';
 import { alarms as words } from '../../locales/later-texts.ts';
 import { intlFor } from '../../locales/shared/intl.ts';
 import { nameOfDevice } from '../../state/player/devices.ts';
+import { sectionAddress } from '../../state/settings-sections.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder } from '../../state/playlists/your-library.ts';
@@ -63,7 +64,8 @@ function useMusic(q: string): readonly Choice[] {
 }
 
 export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
-  const draft = useSignal<Draft>(alarm ?? { ...ALARM_DEFAULTS, time: '07:00', timeZone: OWN_ZONE, device: '' });
+  const stored = alarm?.needsSpeaker ? { ...alarm, device: '', fallback: null } : alarm;
+  const draft = useSignal<Draft>(stored ?? { ...ALARM_DEFAULTS, time: '07:00', timeZone: OWN_ZONE, device: '' });
   const search = useSignal('');
   const musicName = useSignal(alarm?.musicName ?? words.library);
   const choices = useMusic(search.value.trim());
@@ -109,8 +111,15 @@ export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
             </button>
           ))}
         </div>
-        {devices && !device && <p class="setting-fault">{words.needsSpeaker}</p>}
-        {select(words.speaker, [device, alarm?.deviceName ?? ''], speakers, (id) => set({ device: id }))}
+        {devices && !device && (
+          <p class="setting-fault">
+            {words.needsSpeaker}{' '}
+            <a class="link" href={sectionAddress('computer')} onClick={closeSheet}>
+              {words.speakerSettings}
+            </a>
+          </p>
+        )}
+        {select(words.speaker, [device, device && (alarm?.deviceName ?? '')], speakers, (id) => set({ device: id }))}
         {select(words.fallback, [fallback ?? '', words.offline], fallbacks, (id) => set({ fallback: id || null }))}
         {select(words.music, [music, musicName.value], choices, (value) => {
           musicName.value = new Map(choices).get(value) ?? '';

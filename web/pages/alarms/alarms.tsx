@@ -18,7 +18,8 @@ import { refreshRings, Ringing, rings } from './ringing.tsx';
 const REFRESH_MS = 15_000;
 
 function Row({ alarm }: { readonly alarm: AlarmJson }) {
-  const { timeZone, days, nextAtMs, missedAtMs, warning, isOn } = alarm;
+  const { timeZone, days, nextAtMs, missedAtMs, warning, isOn, needsSpeaker } = alarm;
+  const edit = (): void => openSheet(<AlarmSheet alarm={alarm} />);
   const time = new Date(`2024-01-01T${alarm.time}Z`).toLocaleTimeString(locale, {
     timeZone: 'UTC',
     timeStyle: 'short',
@@ -38,7 +39,7 @@ function Row({ alarm }: { readonly alarm: AlarmJson }) {
     <li>
       <div class="line">
         <h2 class={isOn ? '' : 'soft'}>{time}</h2>
-        <Button class="push" onClick={() => openSheet(<AlarmSheet alarm={alarm} />)}>
+        <Button class="push" onClick={edit}>
           {words.edit}
         </Button>
         <input
@@ -50,13 +51,15 @@ function Row({ alarm }: { readonly alarm: AlarmJson }) {
           onClick={(event) => {
             // The switch must not show an alarm as on before that is saved.
             event.preventDefault();
-            saveAlarm({ ...alarm, isOn: !isOn }).catch(showError);
+            if (needsSpeaker) edit();
+            else saveAlarm({ ...alarm, isOn: !isOn }).catch(showError);
           }}
         />
       </div>
       <p class="soft">{facts.filter(Boolean).join(' · ')}</p>
       {nextAtMs && <p>{words.next(when(nextAtMs))}</p>}
       {missedAtMs && <p class="setting-fault">{words.missed(when(missedAtMs))}</p>}
+      {needsSpeaker && <p class="setting-fault">{words.speakerForgotten}</p>}
       {warning && <p class="setting-fault">{words[warning]}</p>}
     </li>
   );

@@ -24,6 +24,7 @@ async function askToForget(peer: string, name: string): Promise<void> {
   const { vanishing } = await apiHere('GET /api/safe', { query: { peer } });
   const lost = vanishing?.lost ?? vanishing;
   const resetsPasswords = (await apiHere('GET /api/users')).some(({ resetsOn }) => resetsOn === peer);
+  const alarms = (await apiHere('GET /api/computers')).find(({ id }) => id === peer)?.alarms ?? 0;
   const own = (await apiHere('GET /api/status')).peer;
   const successor = resetsPasswords && session.value?.user?.rank === 'owner' && !own.leaving ? own.id : undefined;
   askToConfirm({
@@ -35,6 +36,7 @@ async function askToForget(peer: string, name: string): Promise<void> {
     children: (
       <>
         {vanishing?.scanning === null && <p>{words.notCounted(name)}</p>}
+        {alarms > 0 && <p>{words.alarmsOff(alarms)}</p>}
         {resetsPasswords && <p>{successor ? replacement.resets(shownName(own), name) : words.resetsLost(name)}</p>}
         <p>
           {words.copiesStay}{' '}

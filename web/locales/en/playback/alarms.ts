@@ -33,6 +33,8 @@ export const alarms = {
   fade: 'Fade-in',
   staysAwake: 'A sleeping computer can’t ring an alarm, so leave one awake that can play on this speaker.',
   needsSpeaker: 'No speaker is online. Switch one on, or use a computer as a speaker.',
+  speakerSettings: 'Speaker settings',
+  speakerForgotten: 'Its speaker’s computer was removed from your house. Choose another speaker.',
   noSpeaker: 'This alarm can’t ring right now: no online computer can reach its speaker.',
   usesFallback: 'Its speaker is offline, so it will ring on the fallback speaker.',
   noMusic: 'Its music is no longer available, so it will shuffle your library.',

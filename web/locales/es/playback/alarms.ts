@@ -35,6 +35,8 @@ export const alarms: Texts['alarms'] = {
   fade: 'Aumento gradual',
   staysAwake: 'Un ordenador en suspensión no puede hacer sonar la alarma. Deja activo uno que llegue a este altavoz.',
   needsSpeaker: 'No hay altavoces conectados. Enciende uno o usa un ordenador como altavoz.',
+  speakerSettings: 'Ajustes del altavoz',
+  speakerForgotten: 'El ordenador de su altavoz se ha quitado de tu casa. Elige otro altavoz.',
   noSpeaker: 'Esta alarma no puede sonar ahora: ningún ordenador conectado llega a su altavoz.',
   usesFallback: 'Su altavoz está desconectado, así que sonará en el de reserva.',
   noMusic: 'Su música ya no está disponible, así que sonará tu biblioteca en aleatorio.',

@@ -44,7 +44,7 @@ export interface LoggingSession {
   /** Events up to this time are settled. */
   readonly settledTime: Lamport;
   readonly people: Pick<People, 'settled'> & {
-    readonly plays: Pick<People['plays'], 'isCleared'>;
+    readonly plays: Pick<People['plays'], 'isCleared' | 'isRemoved'>;
     readonly playlists: Playlists;
   };
 }
@@ -68,18 +68,22 @@ export class EventLogApi {
   async read(query: LogQuery, shows?: (event: EventFacts) => boolean): Promise<LogJson> {
     const { eventLog, settledTime: settled, people } = await this.#options.session();
     await people.settled();
-    const told = (events: readonly Operation[]): EventJson[] =>
-      events
-        .filter((event) => !people.plays.isCleared(event) && (shows?.(factsOf(event)) ?? true))
-        .map((event) => withDeletion(this.#toJson(event, settled), people.playlists));
+    const told = async (events: readonly Operation[]): Promise<EventJson[]> => {
+      const shown: EventJson[] = [];
+      for (const event of events) {
+        if (people.plays.isCleared(event) || shows?.(factsOf(event)) === false || (await people.plays.isRemoved(event))) continue;
+        shown.push(withDeletion(this.#toJson(event, settled), people.playlists));
+      }
+      return shown;
+    };
     if (query.kind === 'last') {
       const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, people.playlists, shows) });
       const next = events[0] ? stampToText(events[0]) : null;
-      return { events: told(events).reverse(), next, settled, previous: end && stampToText(end) };
+      return { events: (await told(events)).reverse(), next, settled, previous: end && stampToText(end) };
     }
     const events = await eventLog.after(query.stamp, query.limit);
     const end = events.at(-1) ?? query.stamp;
-    return { events: told(events), next: end && stampToText(end), settled };
+    return { events: await told(events), next: end && stampToText(end), settled };
   }
 
   /** Name of a machine; empty where it is not known. */

@@ -320,6 +320,14 @@ class Plays {
     return profile !== undefined && isClearedIn(this.historyOf(profile), operation);
   }
 
+  /** Whether this is a play that another computer has removed, as undoing an import does. A removal only replaces the
+   *  play's own operation if both are from the same computer. */
+  async isRemoved({ key, value }: Operation): Promise<boolean> {
+    if (value === null || !PLAY_KEY.parse(key)) return false;
+    for await (const winners of this.#writer.registers(`${key}\0`)) if (isDeleted(winners)) return true;
+    return false;
+  }
+
   /** Plays from backups have no logical time, so those up to this time count as cleared. A clearing that is
    *  dated in the future only reaches as far as the plays that it cleared. */
   clearedUpTo(profile: Profile): WallClock {

@@ -161,7 +161,7 @@ t.test('a log is read backwards, and only for some kinds, a person or a machine'
   const plays = Array.from({ length: 10_000 }, (_, i) => ({ key: `play/ben/${song}/${i.toString(16).padStart(16, '0')}`, value: VALUE }));
   await a.replica.write(made.map(([key, value]) => ({ key, value })));
   while (plays.length > 0) await a.replica.write(plays.splice(0, 500));
-  const people = { settled: async () => undefined, plays: { isCleared: () => false }, playlists: { deleted: () => undefined } };
+  const people = { settled: async () => undefined, plays: { isCleared: () => false, isRemoved: async () => false }, playlists: { deleted: () => undefined } };
   const api = new EventLogApi({ session: async () => ({ eventLog: a.store.eventLog, settledTime: 0, people }), nameOf: () => '' });
   /** Keys of all pages, the latest first. */
   const read = async (only: LogChoice, count = 3): Promise<string[]> => {

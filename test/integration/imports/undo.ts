@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.ts';
+import type { EventJson } from '../../../lib/api/log.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
@@ -93,6 +94,9 @@ t.test('an import is undone on another computer after a restart, and can be impo
   t.strictSame(await dataOf(attic), NOTHING);
   t.strictSame(await dataOf(attic, profileNamed('Ben')), IMPORTED);
   await t.rejects(undo(attic, id), /no such import/);
+  const { events } = await attic.api.get('log?last=100&kinds=play');
+  const heard = (events as EventJson[]).filter(({ deleted }) => !deleted).map((event) => event['profile']);
+  t.strictSame(heard, ['ben', 'ben', 'ben'], 'the log lists only the plays that remain');
 
   const again = await add(attic, EVERYTHING);
   t.strictSame(...(await eventually(() => dataOf(hall), IMPORTED)));

@@ -19,7 +19,9 @@ const ANSWERS_MAX = 4;
 /** Rows at the end that say that more is coming. */
 const WAITING_ROWS = 8;
 
-const isSameThing = (a: EventJson, b: EventJson): boolean => a.key === b.key && a.origin === b.origin;
+/** Each computer's latest change of a thing stays in the log, except that removing a play removes it for all. */
+const replaces = (newer: EventJson, older: EventJson): boolean =>
+  newer.key === older.key && (newer.origin === older.origin || (newer.kind === 'play' && newer.deleted === true));
 
 export class LogEvents {
   /** Rows, with some that still have to come. */
@@ -95,7 +97,7 @@ export class LogEvents {
       const begins = end ?? '';
       const isJoined = latest !== undefined && begins <= placeOf(latest);
       const older = isJoined ? known.filter((event) => placeOf(event) < begins) : [];
-      const left = older.filter((event) => !news.some((one) => isSameThing(one, event)));
+      const left = older.filter((event) => !news.some((one) => replaces(one, event)));
 
       const places = new Set([...news, ...left].map(placeOf));
       for (const event of known) if (!places.has(placeOf(event))) this.#former.set(event.key, event);

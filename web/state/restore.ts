@@ -8,13 +8,14 @@ import { apiHere } from '../api/client.ts';
 import { isConnected } from '../api/connection.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { session } from '../api/session.ts';
-import { store, storedJson } from '../api/stored.ts';
+import { store, stored, storedJson } from '../api/stored.ts';
 import type { QueryResult } from '../api/use-query.ts';
 import { pollWhileVisible } from '../api/visibility.ts';
 
 /** The disks are polled, because no event announces one that has been plugged in. */
 const DISKS_MS = 3_000;
 const STORED = 'disk-restore';
+const DISMISSED = 'dismissed-restore';
 
 export interface DiskRestore extends Pick<RebuiltJson, 'data' | 'invitations'> {
   readonly disk: RestoreDiskJson;
@@ -23,6 +24,18 @@ export interface DiskRestore extends Pick<RebuiltJson, 'data' | 'invitations'> {
 }
 
 export const latestRestore = signal<RestoreJson | null>(null);
+
+/** A restore has no ID, so a dismissed one is recognised by its outcome. */
+const dismissed = signal(stored(DISMISSED) ?? '');
+const outcomeOf = ({ state, to, bytes, restored, existing }: RestoreJson): string =>
+  JSON.stringify([state, to, bytes, restored, existing]);
+
+export const isDismissed = (restore: RestoreJson): boolean => dismissed.value === outcomeOf(restore);
+
+export function setDismissed(restore: RestoreJson | null): void {
+  dismissed.value = restore ? outcomeOf(restore) : '';
+  store(DISMISSED, dismissed.value);
+}
 
 /** The restore from a disk whose closing questions are still unanswered. It survives closing the page. */
 export const diskRestore = signal<DiskRestore | null>(storedJson<DiskRestore>(STORED) ?? null);
@@ -33,6 +46,7 @@ export const isDiskRestored = computed(
 
 export function setDiskRestore(restore: DiskRestore | null): void {
   diskRestore.value = restore;
+  if (restore) setDismissed(null);
   // Invitation links aren't stored, because they would let the browser's next user log in as someone else.
   const invitations = restore?.invitations.map(({ name }) => ({ name, path: '' }));
   store(STORED, JSON.stringify(restore && { ...restore, invitations }));

@@ -62,6 +62,8 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.getByText('Restored 5 of 5 songs').waitFor();
   await page.getByText('There are no songs in the trash').waitFor();
   t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
+  await page.locator('.restore-progress').getByRole('button', { name: 'Dismiss' }).click();
+  await page.getByText('Restored 5 of 5 songs').waitFor({ state: 'detached' });
 
   await page.goto(`${attic.peer.httpUrl}/restore#backups`);
   const backup = join(t.testdir(), 'backup');
@@ -73,6 +75,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.locator('input[type=file]').setInputFiles(backup);
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await page.getByText('already has everything in that backup').waitFor();
+  t.equal(await page.getByText('Restored 5 of 5 songs').count(), 0, 'it stays dismissed after a reload');
 });
 
 appTest('a damaged file is announced, and repaired with a button', async (t, watch) => {

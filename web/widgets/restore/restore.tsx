@@ -10,9 +10,15 @@ import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
 import { Meter } from '../../components/forms/meter.tsx';
-import { recovery as words } from '../../locales/later-texts.ts';
+import { recovery as words, restore as restoreWords } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { latestRestore as latest, setDiskRestore } from '../../state/restore.ts';
+import {
+  isDiskRestored,
+  isDismissed,
+  latestRestore as latest,
+  setDiskRestore,
+  setDismissed,
+} from '../../state/restore.ts';
 import { ChangeSheet } from '../accounts/network-sheets.tsx';
 import { TargetFolder, type TargetProps } from './target-folder.tsx';
 import './restore.css';
@@ -30,6 +36,7 @@ function RestoreSheet({ name, hint, start, ...target }: FolderQuestion): VNode {
   const restore = async (_: string, form: FormData): Promise<void> => {
     await start(String(form.get('to')).trim());
     setDiskRestore(null);
+    setDismissed(null);
     closeSheet();
     document.getElementById('main')?.scrollIntoView();
   };
@@ -88,16 +95,21 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/restore').then((now) => (latest.value = now), console.warn);
     poll();
+    if (isRunning) setDismissed(null);
     return isRunning || isExpected ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning, isExpected]);
 
-  if (restore === null || (restore.songs === 0 && restore.problems.length === 0)) return null;
+  if (restore === null || isDismissed(restore) || (restore.songs === 0 && restore.problems.length === 0)) return null;
 
   const { state, error, to, shared, songs, bytes, doneBytes, secondsLeft, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;
   // A restore counts audio files, which are only as many as the songs if no song has several.
   const total = restore.extraFiles === 0 ? common.songs(songs) : words.files(songs);
   const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
+  const dismiss = (): void => {
+    setDismissed(restore);
+    setDiskRestore(null);
+  };
 
   return (
     <section class="setting-note restore-progress" role="status">
@@ -124,6 +136,7 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           ).map((reason) => (
             <Problems key={reason} reason={reason} all={problems} />
           ))}
+          {!isDiskRestored.value && <Button onClick={dismiss}>{restoreWords.dismiss}</Button>}
         </>
       )}
     </section>

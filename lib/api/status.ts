@@ -305,11 +305,14 @@ const TrashStatusSchema = object(
   },
 );
 
-const CopyOnlySchema = object({
-  songs: { ...count, description: 'Songs that exist only as copies, because their files are gone or unreadable' },
-  onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
-  leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
-});
+const CopyOnlySchema = object(
+  {
+    songs: { ...count, description: 'Songs that exist only as copies, because their files are gone or unreadable' },
+    onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
+    leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
+  },
+  { onRetiring: { ...count, description: 'Those of `songs` whose files a retiring computer still serves' } },
+);
 
 const StatusSchema = object(
   {

@@ -33,6 +33,7 @@ export const KINDS = {
   'other-version': ['urgent', 'advice'],
   'restore-offer': ['warning', 'restore-disk'],
   'missing-libraries': ['warning', 'set-libraries'],
+  'files-on-retiring': ['warning', 'restore-copies'],
   'left-behind': ['warning', 'restore-copies'],
   'trash-at-risk': ['warning', 'open-trash'],
   'offline-songs': ['warning', 'show-songs'],
@@ -99,6 +100,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'locked-out': { person: Named };
   'restore-offer': { offer: RestoreDiskJson };
   'missing-libraries': { names: readonly string[] };
+  'files-on-retiring': Songs;
   'left-behind': Songs;
   'trash-at-risk': Songs;
   'offline-songs': Songs & { isUnreachable: boolean };

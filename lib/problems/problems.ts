@@ -67,7 +67,10 @@ function* fileProblems({ peer, members, catalog, copies, copyOnly, verification 
   // Files that are restored on a retiring computer would be erased with it.
   const staying = peer.leaving ? members.find(({ state, leaving }) => state === 'alive' && !leaving) : peer;
   // Damaged and unplugged songs also exist only as copies, but their own problems have better remedies.
-  if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs, computer: staying };
+  const { onRetiring = 0 } = copyOnly ?? {};
+  const withoutFile = (copyOnly?.songs ?? 0) - onRetiring;
+  if (withoutFile > repairable) yield { kind: 'copy-only', songs: withoutFile, computer: staying };
+  if (onRetiring > 0) yield { kind: 'files-on-retiring', songs: onRetiring, computer: staying };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
 
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };

@@ -11,17 +11,20 @@ export const isCopyOnly = ({ owners, copiers }: Holders, leaves: (peer: PeerId) 
 export const isLastCopier = (self: PeerId, copiers: readonly PeerId[], catalog: Pick<Catalog, 'leaves'>): boolean =>
   copiers.includes(self) && copiers.every((peer) => peer === self || catalog.leaves(peer));
 
-/** @returns their number, and how many of them no other computer that is staying has a copy of */
+/** @returns their number, how many of them no other computer that is staying has a copy of, and how many still have a
+ *  readable file on a retiring computer that is online */
 export function countCopyOnly(
   catalog: Pick<Catalog, 'holderCounts' | 'leaves'>,
   self: PeerId,
-): { readonly songs: number; readonly onlyHere: number } {
+  isOnline: (peer: PeerId) => boolean,
+): { readonly songs: number; readonly onlyHere: number; readonly onRetiring: number } {
   const leaves = (peer: PeerId): boolean => catalog.leaves(peer);
-  const counts = { songs: 0, onlyHere: 0 };
+  const counts = { songs: 0, onlyHere: 0, onRetiring: 0 };
   for (const [holders, songs] of catalog.holderCounts ?? []) {
     if (!isCopyOnly(holders, leaves)) continue;
     counts.songs += songs;
     if (isLastCopier(self, holders.copiers, catalog)) counts.onlyHere += songs;
+    if (holders.owners.some(isOnline)) counts.onRetiring += songs;
   }
   return counts;
 }

@@ -193,8 +193,9 @@ async function afterRetirement(t: Test): Promise<{ laptop: Home; hall: Computer 
   const hall = await computer(t, 'hall');
   await protectedSongs(laptop, 1);
   await laptop.api.post('leave', { leaving: true });
-  await expectProblem(t, hall, 'copy-only', { songs: 1 });
+  await expectProblem(t, hall, 'files-on-retiring', { songs: 1 });
   await laptop.peer.stop();
+  await expectProblem(t, hall, 'copy-only', { songs: 1 });
   return { laptop, hall };
 }
 

@@ -132,7 +132,7 @@ for (const how of ['left', 'was forgotten']) {
     t.match(await before.peer.core.network.join(partnersCode(t), { bring: true }), { songsCame: 4 });
     const hall = await monthLater(t, before);
     t.same(await titlesOn(hall), TITLES);
-    t.same((await statusOf(hall)).copyOnly, { songs: 4, onlyHere: 4, leftBehind: 0 });
+    t.same((await statusOf(hall)).copyOnly, { songs: 4, onlyHere: 4, onRetiring: 0, leftBehind: 0 });
     await restoresAll(t, hall, originals);
   });
 }

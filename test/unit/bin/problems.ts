@@ -67,6 +67,7 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'locked-out': [{ profiles: [{ name: 'Anna' }, { name: 'Ben', locked: true }] }, /Ben is locked out/],
   'restore-offer': [backup(true), /missing +!RED has 9 songs/],
   'missing-libraries': [{ missingLibraries: ['Demos', 'Kids'] }, /2 libraries to set again: Demos, Kids[^]*DIR NAME/],
+  'files-on-retiring': [{ copyOnly: { songs: 2, onRetiring: 2 } }, /2 songs will have only copies once/],
   'left-behind': [{ copyOnly: { songs: 0, leftBehind: 2 } }, /!2 songs from a previous house/],
   'trash-at-risk': [{ trashAtRisk: 2 }, /!The last copies of 2 deleted/],
   'offline-songs': [
@@ -181,6 +182,14 @@ t.test('a retiring computer says so, and sends people to another one to restore 
   const { headline, problems } = house({ ...CASES.leaving[0], members, copyOnly: { songs: 7 } });
   t.equal(headline, 'retiring');
   t.match(problems[0], { kind: 'copy-only', computer: ATTIC });
+});
+
+t.test('only songs whose files no retiring computer serves are said to have no readable original', async (t) => {
+  t.strictSame(house({ copyOnly: { songs: 5, onRetiring: 5 } }).kinds, ['files-on-retiring']);
+  t.match(house({ copyOnly: { songs: 5, onRetiring: 3 } }).problems, [
+    { kind: 'copy-only', songs: 2 },
+    { kind: 'files-on-retiring', songs: 3 },
+  ]);
 });
 
 t.test("an older peer's status needs none of the optional fields", async (t) => {

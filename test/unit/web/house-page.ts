@@ -96,6 +96,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [unreadable(LAPTOP, 'Jazz'), /^laptop can’t read a music folder \(Jazz\)/, on(LAPTOP, 'folders')],
     [unreadable(LAPTOP), /^laptop has damaged/, on(LAPTOP, 'damaged')],
     [{ ...unreadable(DESK), verification: { damaged: 1 }, copyOnly: { songs: 1 } }, /^desk has/, on(DESK, 'damaged')],
+    [{ copyOnly: { songs: 1, onRetiring: 1 } }, /^Once the retiring computer is gone/, on(DESK, 'copy-only')],
     [{ copyOnly: { songs: 1 } }, /no readable original/, on(DESK, 'copy-only')],
     [{ copies: { missing: 4, machines }, offline: [LAPTOP] }, /^4 songs .* switch laptop on/, { computer: LAPTOP }],
     [{ trash: { massDeletion: { songs: 40, atMs: MARCH_3 } } }, /^40 songs disappeared/, { path: '/recovery' }],

@@ -15,7 +15,7 @@ export const backups = {
   copyOnly: 'Songs that exist only as copies',
   copyOnlyMore: 'Only spotify-peer can read them. Restore them to get ordinary files.',
   withoutOriginal: (songs: number): string =>
-    `Damaged, unreadable or from a computer that has left: ${common.songs(songs)}. A damaged file can be repaired on its own computer instead.`,
+    `Damaged, unreadable or from a computer that is retiring or gone: ${common.songs(songs)}. A damaged file can be repaired on its own computer instead.`,
   leftBehind: (songs: number): string => `From a previous house, and not shared here: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restore as files',
 

@@ -93,6 +93,8 @@ export const attention = {
   wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
   openTrash: 'Open Trash',
   copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only a backup.`,
+  filesOnRetiring: (songs: number): string =>
+    `Once the retiring computer is gone, there will only be a backup of ${common.songs(songs)}.`,
   leftBehind: (name: string, songs: number): string =>
     `${common.songs(songs)} from a previous house may exist only on ${name}.`,
   restoreFiles: 'Restore as files',

@@ -13,7 +13,7 @@ export const backups: Texts['backups'] = {
   copyOnly: 'Canciones que solo existen como copias',
   copyOnlyMore: 'Solo spotify-peer puede leerlas. Restáuralas para obtener archivos normales.',
   withoutOriginal: (songs) =>
-    `Con archivos dañados, ilegibles o de un ordenador que ya no está: ${common.songs(songs)}. Un archivo dañado también se puede reparar en su ordenador.`,
+    `Con archivos dañados, ilegibles o de un ordenador que se retira o ya no está: ${common.songs(songs)}. Un archivo dañado también se puede reparar en su ordenador.`,
   leftBehind: (songs) => `De una casa anterior, sin compartir aquí: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restaurar como archivos',
 

@@ -86,6 +86,8 @@ export const attention: Texts['attention'] = {
   wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
   openTrash: 'Abrir la papelera',
   copyOnly: (songs) => `No hay un original legible de ${common.songs(songs)}, solo un respaldo.`,
+  filesOnRetiring: (songs) =>
+    `Cuando el ordenador que se retira ya no esté, solo quedará un respaldo de ${common.songs(songs)}.`,
   leftBehind: (name, songs) => `Puede que solo ${name} tenga ${common.songs(songs)} de una casa anterior.`,
   restoreFiles: 'Restaurar como archivos',
   disk: {

@@ -43,6 +43,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'still-open': ({ names }) => [words.stillOpen(names)],
   'locked-out': ({ person }) => [access.locked(person.name)],
   'restore-offer': ({ offer }) => [restore.offer(offer.name, offer.missing)],
+  'files-on-retiring': ({ songs }) => [words.filesOnRetiring(songs)],
   'left-behind': ({ computer, songs }) => [words.leftBehind(computer.name, songs)],
   'trash-at-risk': ({ songs }) => [words.trashAtRisk(songs)],
   'offline-songs': ({ computer, songs, isUnreachable }) => [

@@ -7,6 +7,7 @@ import type { Readable } from 'node:stream';
 import { json, text } from 'node:stream/consumers';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
+import type { ErrorJson } from '../lib/api/fields.ts';
 import type { Api } from '../lib/api/index.ts';
 import type { EventJson } from '../lib/api/log.ts';
 import {
@@ -23,13 +24,12 @@ import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { isUnknownRequest } from '../lib/api/unknown-request.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
-import { redirectAdvice } from '../lib/system/command.ts';
 import { systemClock } from '../lib/time.ts';
 import { type Running, RUNNING_FILE, STARTING_FILE } from '../peer/core/running.ts';
 import { isOutdated } from '../peer/transport/stream/program-version.ts';
 import { isAlive } from './is-alive.ts';
+import { commandFor, partsText } from './output/advice.ts';
 import { printable } from './output/text.ts';
-import { program, withFullCommand } from './program.ts';
 
 const BROWSE_MS = 1_500;
 /** A peer usually answers at once. */
@@ -65,17 +65,12 @@ export class Client {
   /** Proof of who asks: the machine, or a person. */
   readonly #login: Readonly<Record<string, string>> | undefined;
   /** The name of the computer, if it is not this one. */
-  readonly #remoteName: string | undefined;
+  readonly remoteName: string | undefined;
 
   private constructor(url: string, login?: Readonly<Record<string, string>>, remoteName?: string) {
     this.url = url;
     this.#login = login;
-    this.#remoteName = remoteName;
-  }
-
-  /** Makes the advice in a text about this peer lead to it, whether it runs on this computer or on another. */
-  addressAdvice(text: string): string {
-    return this.#remoteName === undefined ? withFullCommand(text) : redirectAdvice(text, this.#remoteName, program);
+    this.remoteName = remoteName;
   }
 
   /** The peer of this data folder.
@@ -85,7 +80,7 @@ export class Client {
     const client = await Client.#running(dataFolder, { anyVersion });
     if (client) return client;
     await failIfStarting(dataFolder);
-    throw new PeerError('NO_PEER', `not running on this computer; start it with: ${program} start`);
+    throw new PeerError('NO_PEER', `not running on this computer; start it with: ${commandFor('start')}`);
   }
 
   /** The peer of this data folder, else another one on the LAN, which is named on stderr: good enough to search and to listen.
@@ -102,7 +97,7 @@ export class Client {
     }
     throw new PeerError(
       'NO_PEER',
-      `not running on this computer, and not found on the local network; start it with: ${program} start`,
+      `not running on this computer, and not found on the local network; start it with: ${commandFor('start')}`,
     );
   }
 
@@ -134,9 +129,9 @@ export class Client {
 
   #needsUpdate(): PeerError {
     const message =
-      this.#remoteName === undefined
+      this.remoteName === undefined
         ? 'an older version is still running on this computer; restart spotify-peer to finish the update'
-        : `${this.#remoteName} runs an older version that can't do this; update spotify-peer there`;
+        : `${this.remoteName} runs an older version that can't do this; update spotify-peer there`;
     return new PeerError('UNSUPPORTED', message);
   }
 
@@ -156,7 +151,7 @@ export class Client {
     const answer = await this.#send('POST /api/login', { body: { name, password } } satisfies Input<'POST /api/login'>);
     answer.resume();
     const [cookie = ''] = (answer.headers['set-cookie']?.[0] ?? '').split(';');
-    return new Client(this.url, { cookie, origin: this.url });
+    return new Client(this.url, { cookie, origin: this.url }, this.remoteName);
   }
 
   status = (): Promise<StatusJson> => this.api('GET /api/status');
@@ -259,17 +254,18 @@ export class Client {
       throw new PeerError('NO_PEER', `spotify-peer at ${this.url} is not responding`, { cause });
     }
     if (answer.statusCode === 200) return answer;
-    const { error } = (await json(answer).catch(() => ({}))) as { error?: { code?: ErrorCode; message?: string } };
+    const { error } = (await json(answer).catch(() => ({}))) as { error?: Partial<ErrorJson['error']> };
     if (error && isUnknownRequest(error)) throw this.#needsUpdate();
     if (error?.code === 'FORBIDDEN' && !this.#login) {
       throw new PeerError(
         'FORBIDDEN',
-        `spotify-peer at ${this.url} only accepts this command from its own computer; start it on this one with: ${program} start`,
+        `spotify-peer at ${this.url} only accepts this command from its own computer; start it on this one with: ${commandFor('start')}`,
       );
     }
+    const message = error?.parts ? partsText(error.parts, this.remoteName) : error?.message;
     throw new PeerError(
-      error?.code ?? 'NOT_FOUND',
-      this.addressAdvice(error?.message ?? `the request failed with HTTP status ${answer.statusCode}`),
+      (error?.code as ErrorCode | undefined) ?? 'NOT_FOUND',
+      message ?? `the request failed with HTTP status ${answer.statusCode}`,
     );
   }
 }

@@ -22,9 +22,13 @@ import { checkNpmStart } from './options/npm-start.ts';
 import { setAdvisedDataFolder, version } from './program.ts';
 import { wrongUsage } from './wrong-usage.ts';
 
-/** Advice repeats `--data`, or it would reach another peer. A folder from the environment needs no repeating. */
+/** Advice repeats a chosen data folder, or it would reach another peer. SPOTIFY_PEER_DATA may have been set for this
+ *  command alone, except in a container, where every command inherits it. */
 function adviseGivenDataFolder(program: Command): void {
-  setAdvisedDataFolder(program.getOptionValueSource('data') === 'cli' ? dataFolder(program.opts()) : undefined);
+  const folder = dataFolder(program.opts());
+  const fromEnvironment = dataFolder({ data: process.env.SPOTIFY_PEER_DATA });
+  const isDefault = folder === fromEnvironment && (process.env.SPOTIFY_PEER_CONTAINER || folder === dataFolder({}));
+  setAdvisedDataFolder(isDefault ? undefined : folder);
 }
 
 export function createCommandLine(): Command {

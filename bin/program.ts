@@ -2,7 +2,6 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { completeAdvice } from '../lib/system/command.ts';
 import { dataOption, invocationOf } from './invocation.ts';
 
 /** `npm run package` sets `isDownload` in the package.json that it ships. */
@@ -27,19 +26,16 @@ export const {
   container: process.env.SPOTIFY_PEER_CONTAINER,
 });
 
-/** The start of a command for this computer, with `--data` if that was given. It changes when a command begins, so
- *  don't keep it in a module's constant. For another computer, use `runOn` of lib/system/command.ts. */
+/** The start of a command for this computer, with `--data` if a folder was chosen. It changes when a command begins.
+ *  Messages get their commands from output/advice.ts. */
 export let program: string = plainProgram;
 export let advisedDataFolder: string | undefined;
 
-/** @param folder the absolute path of the folder that `--data` named, if it was given */
+/** @param folder the absolute path of the folder that `--data` or SPOTIFY_PEER_DATA named, if any */
 export function setAdvisedDataFolder(folder: string | undefined): void {
   advisedDataFolder = folder;
   program = folder === undefined ? plainProgram : `${plainProgram} ${dataOption(folder, process.platform)}`;
 }
-
-/** A peer leaves the program's folder and `--data` out of its advice. This puts them back, for the terminal. */
-export const withFullCommand = (text: string): string => completeAdvice(text, program);
 
 export const { version, homepage } = manifest;
 

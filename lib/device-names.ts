@@ -1,8 +1,8 @@
 // Names devices as `devices` lists them, and finds one by its name or the start of its id.
+import { type Message, runHere, say } from './advice.ts';
 import type { DeviceJson } from './api/playback.ts';
 import { codeOf, PeerError } from './errors.ts';
 import { NETWORK_SPEAKER_PREFIX, shortId } from './ids.ts';
-import { command } from './system/command.ts';
 import { printable } from './text/printable.ts';
 import { comparable, isMeant } from './typed-names.ts';
 
@@ -63,7 +63,7 @@ export function findDeviceOrSpeaker(devices: readonly NamedDevice[], computers: 
 export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   devices: readonly Device[],
   asked: string,
-  notFound = `no online device is named '${asked}'; to list them, run: ${command()} devices`,
+  notFound: Message = say`no online device is named '${printable(asked)}'; to list them, ${runHere('devices')}`,
 ): Device {
   const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
   const hasId = ({ id }: Device): boolean =>
@@ -74,7 +74,7 @@ export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   const found = [named, devices.filter(hasId)].find(({ length }) => length > 0) ?? begun;
 
   const [device, another] = found;
-  if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));
+  if (device === undefined) throw new PeerError('NOT_FOUND', notFound);
   if (another && found === begun) {
     const names = found.map(({ called, id }) => `${called} (${shortDeviceId(id)})`).join(', ');
     throw new PeerError('BAD_USAGE', printable(`more than one device begins with '${asked}': ${names}`));

@@ -1,5 +1,6 @@
 // One class of error for everything the world does to us. A code is for programs, the message is one line for a person
 // and says what to do, the cause is for `--debug`. Our own bugs are not PeerErrors: they are assertions, and they crash.
+import type { Message, Sentence } from './advice.ts';
 import type { Explanation } from './error-reasons.ts';
 
 export type ErrorCode =
@@ -64,9 +65,12 @@ export class PeerError extends Error {
   readonly code: ErrorCode;
   readonly reason: Explanation['reason'];
   readonly values: Explanation['values'];
+  /** The message with its commands as data, if it was written with `say`. */
+  readonly sentence: Sentence | undefined;
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions & Explanation) {
-    super(message, options);
+  constructor(code: ErrorCode, message: Message, options?: ErrorOptions & Explanation) {
+    super(String(message), options);
+    this.sentence = typeof message === 'string' ? undefined : message;
     this.code = code;
     this.reason = options?.reason;
     this.values = options?.values;
@@ -87,3 +91,7 @@ export const codeOf = (error: unknown): string | undefined => {
 /** What a person is told of any error: its first line, never a stack. */
 export const messageOf = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).split('\n', 1)[0] as string;
+
+/** Like `messageOf`, but advice stays data, for a terminal to complete. */
+export const sentenceOf = (error: unknown): Message =>
+  (error as Partial<PeerError> | null)?.sentence ?? messageOf(error);

@@ -2,6 +2,7 @@
 import { constants } from 'node:fs';
 import { access, readFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
+import { say, toolCommand } from './advice.ts';
 import { PeerError } from './errors.ts';
 
 export interface System {
@@ -68,6 +69,6 @@ export async function findMpv(): Promise<string> {
   const mpv = await findProgram('mpv');
   if (mpv !== undefined) return mpv;
   const command = await installCommand('mpv', thisSystem);
-  const advice = command ? `install it with: ${command}` : `get it from ${WEBSITES.mpv} and add its folder to PATH`;
-  throw new PeerError('NO_PLAYER', `a speaker needs mpv; ${advice}`);
+  const advice = command ? say`install it with: ${toolCommand(command)}` : `get it from ${WEBSITES.mpv} and add its folder to PATH`;
+  throw new PeerError('NO_PLAYER', say`a speaker needs mpv; ${advice}`);
 }

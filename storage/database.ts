@@ -2,8 +2,8 @@
 // of local files, and the peer's own settings. LevelDB's lock also keeps a second process off the folder.
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
+import { commandFor, runHere, say } from '../lib/advice.ts';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
-import { command } from '../lib/system/command.ts';
 import { makeFolder } from './files/durable.ts';
 import { damageBehind, DatabaseDamage, reportIfDamage } from './stores/database-damage.ts';
 import { readdir } from './gate/fs.ts';
@@ -70,7 +70,7 @@ async function lostCurrent(folder: string): Promise<boolean> {
 export const damaged = (how: string, cause: unknown = new DatabaseDamage(how)): PeerError =>
   new PeerError(
     'DATA_FOLDER_UNUSABLE',
-    `the database is damaged (${how}); to recover it, run: ${command()} restore --database`,
+    say`the database is damaged (${how}); to recover it, ${runHere('restore --database')}`,
     { cause },
   );
 
@@ -80,7 +80,7 @@ function explain(error: unknown, dataFolder: string): PeerError {
   const text = messageOf(cause);
   if (damageBehind(cause) !== undefined) return damaged(text, cause);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
-    return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with \`${command()} stop\`, or give this one its own --data folder`, { cause });
+    return new PeerError('DATA_FOLDER_IN_USE', say`spotify-peer is already running on ${dataFolder}; stop it first with \`${commandFor('stop')}\`, or give this one its own --data folder`, { cause });
   }
   if (isDiskFull(error)) return new PeerError('DISK_FULL', `no space left on the disk containing ${dataFolder}`, { cause });
   return new PeerError('DATA_FOLDER_UNUSABLE', `cannot store data in ${dataFolder} (${text}); choose another folder with --data`, { cause });

@@ -1,7 +1,7 @@
 // Pieces that the declarations of commands share.
 import type { Command, OptionValues } from 'commander';
 import { expandHome } from '../../lib/system/home-path.ts';
-import { plainProgram } from '../program.ts';
+import { plainCommand } from '../output/advice.ts';
 
 export const PROFILE = 'Person to act as (default: the one shown by the profile command)';
 export const PLAY_ON = 'Play on another device';
@@ -15,7 +15,7 @@ export const filePath = (value: string): string => expandHome(value);
 
 /** Text below the help of a command. */
 export const examples = (...lines: readonly string[]): string =>
-  `\n${lines.length === 1 ? 'Example' : 'Examples'}:\n${lines.map((line) => `  ${plainProgram} ${line}\n`).join('')}`;
+  `\n${lines.length === 1 ? 'Example' : 'Examples'}:\n${lines.map((line) => `  ${plainCommand(line)}\n`).join('')}`;
 
 /** Adds the options that stand before any command, such as --data. */
 export const allOptions =

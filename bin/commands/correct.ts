@@ -10,9 +10,9 @@ import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { wholeNumber } from '../options/whole-number.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { plural, printable, quoted } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { albumOrSong } from '../resolve/album-or-song.ts';
 import { selectSongs } from '../resolve/selection.ts';
 
@@ -60,7 +60,7 @@ function editCommand(words: readonly string[], options: CorrectOptions): string 
     return value === undefined ? [] : [`--${name}`, [value].flat().join(' ')];
   });
   const flags = (['undo', 'json'] as const).filter((name) => options[name]).map((name) => `--${name}`);
-  return printable(`${program} edit ${[...words, ...values, ...flags].map((word) => quoted(word)).join(' ')}`);
+  return printable(commandFor(`edit ${[...words, ...values, ...flags].map((word) => quoted(word)).join(' ')}`));
 }
 
 const suitsAlbum = ({ songs }: AlbumJson, { title, track }: CorrectOptions): boolean =>
@@ -100,7 +100,7 @@ function checkUsage(words: readonly string[], { undo, hasEdits }: { undo: boolea
   if (words.length === 0)
     throw new PeerError(
       'BAD_USAGE',
-      `specify a song, for example: ${program} edit SONG ${undo ? '--undo' : '--title …'}`,
+      `specify a song, for example: ${commandFor(`edit SONG ${undo ? '--undo' : '--title …'}`)}`,
     );
   if (undo && hasEdits)
     throw new PeerError('BAD_USAGE', "--undo reverts all your edits and can't be combined with new ones");
@@ -166,9 +166,7 @@ async function list(client: Client, { json }: ProfileOptions): Promise<void> {
   const { total, corrections } = await client.api('GET /api/corrections');
   if (json) return void process.stdout.write(`${JSON.stringify(corrections)}\n`);
   if (total === 0)
-    return void process.stdout.write(
-      `No songs have been edited yet. To edit one, run: ${program} edit SONG --title …\n`,
-    );
+    return void process.stdout.write(`No songs have been edited yet. To edit one, ${runHere('edit SONG --title …')}\n`);
 
   for (const { songId, fields, song } of corrections) {
     const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');

@@ -15,8 +15,8 @@ import { type DemoEvent, failoverText } from '../demo/failover.ts';
 import { DEMO_FOLDER_PREFIX } from '../demo/find.ts';
 import { seedUserData, PEOPLE } from '../demo/people.ts';
 import { writeMusic } from '../demo/write-music.ts';
-import { plainProgram } from '../program.ts';
 import { clockText } from '../monitor/entry-text.ts';
+import { plainCommand } from '../output/advice.ts';
 import { progressLine } from '../output/progress-line.ts';
 import { plural, quoted } from '../output/text.ts';
 import { onStopSignal } from '../stop-signals.ts';
@@ -71,14 +71,14 @@ export async function demo(): Promise<void> {
     const { http } = computers.find(({ id }) => id === coordinator?.id) ?? first;
     // The commands use a computer that stays on during that crash.
     const { data } = computers.find(({ id }) => id !== coordinator?.id) ?? first;
-    const command = `${plainProgram} --data ${quoted(data)}`;
+    const dataOption = `--data ${quoted(data)}`;
     print(
       `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n` +
         `No computer has the gateway role, because the demo leaves port ${HTTP_PORT_DEFAULT} free.\n\n` +
         `  web app: ${http}\n` +
-        `  play:    ${command} play rain\n` +
-        `  roles:   ${command} roles\n` +
-        `  monitor: ${command} monitor\n\n` +
+        `  play:    ${plainCommand(`${dataOption} play rain`)}\n` +
+        `  roles:   ${plainCommand(`${dataOption} roles`)}\n` +
+        `  monitor: ${plainCommand(`${dataOption} monitor`)}\n\n` +
         'Play a song, open House, and crash the computer that it comes from.\n' +
         (keys ? "Or press Enter here to crash the coordinator, and again to restart it.\n" : '') +
         'Press Ctrl-C to stop the demo and delete its files.',

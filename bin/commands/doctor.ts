@@ -18,6 +18,7 @@ import { Client } from '../client.ts';
 import { folderToExamine } from '../demo/find.ts';
 import type { DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
+import { partsText } from '../output/advice.ts';
 import { elsewhereLines } from '../output/copies.ts';
 import { reportPath, writeReport } from '../output/doctor-report.ts';
 import { alsoHereLines, findingLines, healthLines, meshTable } from '../output/doctor.ts';
@@ -25,7 +26,7 @@ import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
-import { version, withFullCommand } from '../program.ts';
+import { version } from '../program.ts';
 import { rememberedMachines } from './remembered-machines.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
@@ -86,7 +87,10 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     status?.copies ? elsewhereLines(status.copies) : [],
   ].filter((hint) => hint.length > 0);
   // The report above is for other people, so only what is printed names this computer's folders.
-  const advised = findings.map((finding) => ({ ...finding, advice: withFullCommand(finding.advice) }));
+  const advised = findings.map(({ parts, ...finding }) => ({
+    ...finding,
+    ...(parts && { advice: partsText(parts.advice) }),
+  }));
   if (json) {
     const output = { findings: advised, mesh, hints: hints.map((hint) => hint.join(' ')), report: reportFile };
     process.stdout.write(`${JSON.stringify(output)}\n`);

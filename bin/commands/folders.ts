@@ -6,11 +6,11 @@ import { Client } from '../client.ts';
 import { confirmHomeFolder } from '../confirm-home.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { heldSongsIn } from '../output/left-out.ts';
 import { lostSongsLines } from '../output/lost-songs.ts';
 import { print } from '../output/print.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
-import { program } from '../program.ts';
 
 interface FolderOptions extends DataOptions {
   readonly json?: boolean;
@@ -37,11 +37,11 @@ function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): s
   if (moreUnreadable === 0) return lines;
   return [
     ...lines,
-    `  ${plural(moreUnreadable, 'more folder')} can't be read; for details, run: ${program} status --files`,
+    `  ${plural(moreUnreadable, 'more folder')} can't be read; for details, ${runHere('status --files')}`,
   ];
 }
 
-const scanningText = (): string => `New songs appear as they are scanned; to see the progress, run: ${program} status`;
+const scanningText = (): string => `New songs appear as they are scanned; to see the progress, ${runHere('status')}`;
 
 async function offerLostSongs(client: Client): Promise<void> {
   for (const { label, songs } of await client.api('GET /api/folders/lost'))
@@ -53,7 +53,7 @@ export async function list(options: FolderOptions): Promise<void> {
   const folders = await client.api('GET /api/folders');
   if (options.json) return print(JSON.stringify(folders));
   const lines = folders.flatMap((folder) => [folderLine(folder), ...libraryLines(folder), ...unreadableLines(folder)]);
-  print(lines.join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
+  print(lines.join('\n') || `No music folders yet. To add one, ${runHere('folders add DIR')}`);
   await offerLostSongs(client);
 }
 
@@ -75,7 +75,7 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
 async function trashLost(client: Client, path: string, { json }: FolderOptions): Promise<void> {
   const { songs } = await client.api('POST /api/folders/trash-lost', { body: { path } });
   if (songs === 0)
-    throw new PeerError('NOT_FOUND', `no songs are missing from ${path}; to list the folders, run: ${program} folders`);
+    throw new PeerError('NOT_FOUND', `no songs are missing from ${path}; to list the folders, ${runHere('folders')}`);
   print(json ? JSON.stringify({ songs }) : `Moved ${plural(songs, 'missing song')} to the trash.`);
 }
 
@@ -93,12 +93,12 @@ export async function remove(typed: string, options: FolderOptions & { readonly 
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
   const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
   if (removed && removed.path === inbox.musicFolder)
-    print(`Uploads went to this folder, and are now off. To accept them again, run: ${program} folders inbox DIR`);
+    print(`Uploads went to this folder, and are now off. To accept them again, ${runHere('folders inbox DIR')}`);
   if (removed?.isInBackup)
-    return print(`Its songs stay in the backup. To restore them, run: ${program} restore --from DISK --to DIR`);
+    return print(`Its songs stay in the backup. To restore them, ${runHere('restore --from DISK --to DIR')}`);
   print(`Songs that no other folder has go to the trash, unless their files are missing.`);
   print(`Other computers keep copies of the songs in the trash for up to 30 days.`);
-  print(`To delete those copies now, search for their title, artist or album with: ${program} empty-trash WORDS`);
+  print(`To delete those copies now, search for their title, artist or album with: ${commandFor('empty-trash WORDS')}`);
   await offerLostSongs(client);
 }
 
@@ -169,7 +169,7 @@ export async function inbox(
 
   if (options.json) return print(JSON.stringify(setting));
   if (setting.path === null)
-    return print(`This computer doesn't accept uploads. To accept them, run: ${program} folders inbox DIR`);
+    return print(`This computer doesn't accept uploads. To accept them, ${runHere('folders inbox DIR')}`);
   const used = `${formatBytes(setting.usedBytes)} of ${formatBytes(setting.quotaBytes)} used`;
   print(`Uploads go to ${printable(setting.path)} (${setting.isMissing ? 'missing; connect its disk' : used}).`);
 }

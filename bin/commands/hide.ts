@@ -7,10 +7,10 @@ import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten, titleOf } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { findOne } from '../resolve/albums.ts';
 import { matchNamed } from '../resolve/named.ts';
 import { findComputer } from '../resolve/peer.ts';
@@ -68,7 +68,7 @@ export async function unhide(words: readonly string[], options: HideOptions): Pr
   if (!one)
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has no hidden ${kind ?? 'music'} matching '${asked}'; see: ${program} hide`),
+      printable(`${profile} has no hidden ${kind ?? 'music'} matching '${asked}'; see: ${commandFor('hide')}`),
     );
   if (others.length > 0)
     throw new PeerError(
@@ -90,7 +90,7 @@ const nameOf = ({ what, id, name, song }: Hidden): string =>
 function list(hidden: readonly Hidden[], profile: string, { json }: ProfileOptions): void {
   if (json) return void process.stdout.write(`${JSON.stringify(hidden)}\n`);
   if (hidden.length === 0)
-    return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);
+    return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, ${runHere('hide SONG')}\n`);
 
   const look = lookOf(process.stdout);
   const columns = [

@@ -6,11 +6,11 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder } from '../options/data-folder.ts';
+import { runHere } from '../output/advice.ts';
 import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { accountChoicesOf, type AddOptions, asked, type UserOptions } from './user.ts';
 
 type InviteOptions = AddOptions & { readonly yes?: boolean };
@@ -59,7 +59,7 @@ export async function list(options: UserOptions): Promise<void> {
   const invitations = await (await Client.local(dataFolder(options))).api('GET /api/invitations');
   if (options.json) return void process.stdout.write(`${JSON.stringify(invitations)}\n`);
   if (invitations.length === 0)
-    return void process.stdout.write(`No pending invitations. To create one, run: ${program} user invite NAME\n`);
+    return void process.stdout.write(`No pending invitations. To create one, ${runHere('user invite NAME')}\n`);
   const look = lookOf(process.stdout);
   const columns = [
     { name: 'NAME', share: 1, paint: look.colors.bold },

@@ -6,9 +6,9 @@ import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { runHere } from '../output/advice.ts';
 import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
 import { handedOverText, missingFolderLines, NOT_HANDED_OVER } from '../output/leaving.ts';
-import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
 import { askForSuccessor, findSuccessor, peopleResetOn, successorLine } from './successor.ts';
 
@@ -48,7 +48,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
       const status = await client.status();
       const people = await peopleResetOn(client, status.peer.id);
       if (people !== '')
-        process.stderr.write(`Warning: no other computer can reset the password for ${people}. To name one, run: ${program} retire --successor NAME\n`);
+        process.stderr.write(`Warning: no other computer can reset the password for ${people}. To name one, ${runHere('retire --successor NAME')}\n`);
       if (status.copiesDiskMissing) process.exitCode = FAILED;
       return say(leaving, status.copiesDiskMissing ? NOT_HANDED_OVER : handedOverText(leaving, status));
     }
@@ -56,7 +56,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     if (how !== 'waiting' || stop.signal.aborted) process.exitCode = FAILED;
     if (how === 'withdrawn') return say(leaving, withdrawnText({ elsewhere: (await network()) !== left }));
     if (how === 'stuck') return say(leaving, stuckText(leaving));
-    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nStopped waiting, but this computer is still marked as leaving. To cancel, run: ${program} retire --cancel`);
+    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nStopped waiting, but this computer is still marked as leaving. To cancel, ${runHere('retire --cancel')}`);
     const text = leavingText(leaving);
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;

@@ -6,10 +6,10 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { chooseSongs, looksLikeSongId, songById, songNamed } from '../resolve/songs.ts';
 
 const RATING = /^[0-5]$/;
@@ -35,7 +35,7 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
   if (gone.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${program} likes`),
+      printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${commandFor('likes')}`),
     );
   }
 
@@ -49,7 +49,7 @@ export async function stars(options: ProfileOptions): Promise<void> {
   const all = await readStars(await Client.any(dataFolder(options)), profile);
   if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
-    process.stdout.write(`${profile} has no liked songs yet. To like one, run: ${program} like SONG\n`);
+    process.stdout.write(`${profile} has no liked songs yet. To like one, ${runHere('like SONG')}\n`);
   else process.stdout.write(`${starTable(all, lookOf(process.stdout))}\n`);
 }
 
@@ -65,7 +65,7 @@ export async function rate(
   if (!RATING.test(typed) || words.length === 0) {
     throw new PeerError(
       'BAD_USAGE',
-      `specify a rating from 1 to 5 (or 0 to remove it) and a song, for example: ${program} rate 4 please hold`,
+      `specify a rating from 1 to 5 (or 0 to remove it) and a song, for example: ${commandFor('rate 4 please hold')}`,
     );
   }
 
@@ -78,7 +78,7 @@ export async function rate(
   if (found.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has no rated song matching '${words.join(' ')}'; see: ${program} rate`),
+      printable(`${profile} has no rated song matching '${words.join(' ')}'; see: ${commandFor('rate')}`),
     );
   }
 
@@ -99,7 +99,7 @@ async function listRatings(client: Client, profile: string, { json }: ProfileOpt
   const all = await readRatings(client, profile);
   if (json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
-    process.stdout.write(`${profile} hasn't rated any songs yet. To rate one, run: ${program} rate 4 SONG\n`);
+    process.stdout.write(`${profile} hasn't rated any songs yet. To rate one, ${runHere('rate 4 SONG')}\n`);
   else process.stdout.write(`${ratingTable(all, lookOf(process.stdout))}\n`);
 }
 

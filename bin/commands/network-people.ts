@@ -9,8 +9,8 @@ import { agrees, confirm } from '../confirm.ts';
 import { rememberMovedProfile } from '../options/network-profiles.ts';
 import { Passwords } from '../options/passwords.ts';
 import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
-import { program } from '../program.ts';
 
 export interface MoveOptions extends ProfileOptions {
   readonly yes?: boolean;
@@ -142,7 +142,7 @@ async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson)
   if (!namesKnown && people.length > 0)
     warnings.push(
       "Couldn't compare names, because no computer of the other house answered. That is expected for a new house of your own.",
-      `Otherwise, people with the same name may end up sharing their playlists and likes. To avoid that, switch one on and run: ${program} house join --bring`,
+      `Otherwise, people with the same name may end up sharing their playlists and likes. To avoid that, switch one on and ${runHere('house join --bring')}`,
     );
   if (unprotected.length > 0) warnings.push(unprotectedLine(unprotected));
   if (warnings.length === 0) return;
@@ -187,13 +187,13 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
     lines.push('Passwords are not copied. An owner can add each person under their new name.');
   if (namesUnknown)
     lines.push(
-      `Names weren't compared. If a namesake turns up, someone with private data becomes NAME-2, and must then run: ${program} profile NAME-2`,
+      `Names weren't compared. If a namesake turns up, someone with private data becomes NAME-2, and must then ${runHere('profile NAME-2')}`,
     );
   if (unprotected) lines.push(unprotectedLine(unprotected));
   if (leftOut) {
     lines.push(
       `Left out the imports, wishlists, private playlists and private listening of: ${listed(leftOut)}`,
-      `They are still stored on this computer. To return to them, run: ${program} house back`,
+      `They are still stored on this computer. To return to them, ${runHere('house back')}`,
     );
   }
   return lines.map((line) => `${line}\n`).join('');
@@ -202,5 +202,5 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
 export const heldBackLines = ({ heldBack }: NetworkJson): string =>
   heldBack
     ? `Other computers joined while the house was open, so the earlier logins haven't returned, nor has the private data of: ${listed(heldBack)}\n` +
-      `If all computers belong to that household, run: ${program} house close --restore-private\n`
+      `If all computers belong to that household, ${runHere('house close --restore-private')}\n`
     : '';

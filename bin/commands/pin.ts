@@ -8,11 +8,11 @@ import { comparable } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { collectionName, collectionsText, collectionState, pinsText } from '../output/copies.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { findOne } from '../resolve/albums.ts';
 import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
@@ -43,7 +43,7 @@ export async function pin(words: readonly string[], { json, ...options }: PinOpt
 /** A song that is on no machine now is known by its id alone. */
 export async function unpin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
   if (kindIn(words, options)) return pinCollection(words, { json, ...options }, false);
-  if (words.length === 0) throw new PeerError('BAD_USAGE', `name a song to stop keeping; see: ${program} pin`);
+  if (words.length === 0) throw new PeerError('BAD_USAGE', `name a song to stop keeping; see: ${commandFor('pin')}`);
   const client = await Client.local(dataFolder(options));
   const pins = await client.api('GET /api/pins');
   const asked = words.join(' ');
@@ -51,7 +51,7 @@ export async function unpin(words: readonly string[], { json, ...options }: PinO
   const pin =
     pins.find(({ songId }) => looksLikeSongId(asked) && songId.startsWith(asked)) ??
     bySong.get((await songNamed(client, asked, new Set(bySong.keys())))?.id ?? '');
-  if (!pin) throw new PeerError('NOT_FOUND', printable(`no song that this computer keeps matches '${asked}'; see: ${program} pin`));
+  if (!pin) throw new PeerError('NOT_FOUND', printable(`no song that this computer keeps matches '${asked}'; see: ${commandFor('pin')}`));
   const unpinned = await client.api('POST /api/pins', { body: { song: pin.songId, pinned: false } });
   process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `No longer keeping ${printable(pin.title) || shortId(pin.songId)}\n`);
 }
@@ -88,5 +88,5 @@ async function list(client: Client, json: boolean | undefined): Promise<void> {
   const collections = await client.api('GET /api/pins/collections');
   const look = lookOf(process.stdout);
   const tables = [...(collections.length > 0 ? [collectionsText(collections, look)] : []), ...(songs.length > 0 ? [pinsText(songs, look)] : [])];
-  process.stdout.write(`${tables.join('\n\n') || `You haven't chosen any songs to keep on this computer. To keep a copy of one, run: ${program} pin SONG`}\n`);
+  process.stdout.write(`${tables.join('\n\n') || `You haven't chosen any songs to keep on this computer. To keep a copy of one, ${runHere('pin SONG')}`}\n`);
 }

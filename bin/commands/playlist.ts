@@ -10,6 +10,7 @@ import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { privacyNotice } from '../output/privacy.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
@@ -18,7 +19,6 @@ import { type AddedPlace, addToQueue } from '../player/add-to-queue.ts';
 import { listen } from '../player/listen.ts';
 import { type DeviceOptions, playOn } from '../player/play-on.ts';
 import { pageSource } from '../player/queue-source.ts';
-import { program } from '../program.ts';
 import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
 import { selectSongs } from '../resolve/selection.ts';
 
@@ -37,10 +37,10 @@ export async function list(options: ProfileOptions & All & { readonly deleted?: 
   const text =
     playlists.length > 0
       ? playlistTable(ownFirst, { ...lookOf(process.stdout), owners: Boolean(options.all) })
-      : `${none} yet. To create one, run: ${program} playlist create NAME`;
+      : `${none} yet. To create one, ${runHere('playlist create NAME')}`;
   process.stdout.write(`${text}\n`);
   if (playlists.length === 0 && (await client.api('GET /api/playlists')).length > 0)
-    process.stdout.write(`Other people have playlists. To list them, run: ${program} playlist list --all\n`);
+    process.stdout.write(`Other people have playlists. To list them, ${runHere('playlist list --all')}\n`);
 }
 
 export async function show(name: readonly string[], options: ProfileOptions): Promise<void> {
@@ -72,8 +72,8 @@ export async function create(
   const created = await client.api('POST /api/playlists', { body: { profile, name, rules, visibility } });
   const called = printable(quoted(name));
   const next = rules
-    ? `To see its songs, run: ${program} playlist show ${called}`
-    : `To add songs, run: ${program} playlist add ${called} SONG`;
+    ? `To see its songs, ${runHere(`playlist show ${called}`)}`
+    : `To add songs, ${runHere(`playlist add ${called} SONG`)}`;
   tellWritten(
     options,
     created,
@@ -241,7 +241,7 @@ export async function deletePlaylist(name: readonly string[], options: ProfileOp
     params: { id: playlist.id },
     body: { profile: profileOf(options) },
   });
-  const undo = `${program} playlist restore ${shortId(playlist.id)}`;
+  const undo = commandFor(`playlist restore ${shortId(playlist.id)}`);
   tellWritten(
     options,
     deleted,

@@ -4,8 +4,8 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { profileOf, type ProfileOptions, rememberedProfile, rememberProfile } from '../options/profile.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
-import { program } from '../program.ts';
 import { rename } from './user.ts';
 
 export async function profile(
@@ -17,7 +17,7 @@ export async function profile(
     if (from !== undefined && to !== undefined && more === undefined) return rename(from, to, options);
     throw new PeerError(
       'BAD_USAGE',
-      `specify two names, in quotes if they have spaces: ${program} profile --rename OLD NEW`,
+      `specify two names, in quotes if they have spaces: ${commandFor('profile --rename OLD NEW')}`,
     );
   }
   // A profile can also be chosen while spotify-peer isn't running.
@@ -28,6 +28,6 @@ export async function profile(
   const name = currentNameIn(profiles, profileOf(options));
   const remembered = rememberedProfile(options) !== undefined;
   if (options.json) return void process.stdout.write(`${JSON.stringify({ name, remembered })}\n`);
-  const origin = remembered ? '' : `, your username on this computer. To change it, run: ${program} profile NAME`;
+  const origin = remembered ? '' : `, your username on this computer. To change it, ${runHere('profile NAME')}`;
   process.stdout.write(`Commands act as ${printable(name)}${origin}\n`);
 }

@@ -3,6 +3,7 @@ import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { describing } from '../output/advice.ts';
 import { isSafe, safeText } from '../output/copies.ts';
 import { COPIES_DISK_MISSING } from '../output/recovery.ts';
 import { fetchReport } from '../output/problems.ts';
@@ -19,7 +20,7 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
   const asked = peer && { id: peer.id, name: peer.name || shortId(peer.id) };
   const status = json ? undefined : await client.status();
   const report = status && (await fetchReport(client, { ...status, copies: answer }));
-  process.stdout.write(`${report ? client.addressAdvice(safeText(answer, report, asked)) : JSON.stringify(answer)}\n`);
+  process.stdout.write(`${report ? describing(client.remoteName, () => safeText(answer, report, asked)) : JSON.stringify(answer)}\n`);
   if (status?.copiesDiskMissing && status.peer.id === peer?.id) {
     process.stdout.write(`That doesn't include the songs on a disk that is missing. ${COPIES_DISK_MISSING}\n`);
     process.exitCode = FAILED;

@@ -17,7 +17,7 @@ import { endProcess, stopBackgroundCompilers } from '../end-process.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { stillLeavingText } from '../output/leaving.ts';
-import { homepage, inFolder, plainProgram, useIncludedTools, version } from '../program.ts';
+import { homepage, inFolder, plainProgram, program, useIncludedTools, version } from '../program.ts';
 import { startAtLogin } from '../service/start-at-login.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
@@ -27,7 +27,8 @@ import { HomeAnswers } from '../start/home-answers.ts';
 import { musicFolder } from '../start/music-folder.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
-// This command's own bundle has a second copy of program.ts, which bundled-start.ts has to set.
+// This command's own bundle has a second copy of these modules, which bundled-start.ts has to set.
+export { shareKnownCommands } from '../output/wrap.ts';
 export { setAdvisedDataFolder } from '../program.ts';
 
 /** How long a polite end may take before the process ends anyway. */
@@ -40,7 +41,7 @@ const WARM_UP_MS = 3_000;
 /** @param saveCode is called once, when the code that a start needs has been compiled */
 export async function start(folders: readonly string[], options: StartOptions, saveCode?: () => void): Promise<void> {
   // Anyone on the network can read these hints, and a full path often contains the user's name.
-  setCommand(inFolder ?? plainProgram, plainProgram);
+  setCommand(inFolder ?? plainProgram, { full: plainProgram, withData: program });
   useIncludedTools();
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.

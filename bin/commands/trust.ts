@@ -3,8 +3,8 @@ import type { LanJson, NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { runHere } from '../output/advice.ts';
 import { lanText, recognitionNotices } from '../output/exposure.ts';
-import { program } from '../program.ts';
 
 export interface TrustOptions extends DataOptions {
   readonly interface?: string;
@@ -49,7 +49,7 @@ export async function untrust(options: TrustOptions): Promise<void> {
   const network = await client.api('POST /api/network/untrust', { body: { interface: options.interface } });
   const effect =
     "Devices on it can't use this computer any more. Run the same command on your other computers here.\n" +
-    `Computers that have already joined stay in your house. To find a stranger's, run: ${program} status\n` +
-    `To remove it, run: ${program} forget NAME`;
+    `Computers that have already joined stay in your house. To find a stranger's, ${runHere('status')}\n` +
+    `To remove it, ${runHere('forget NAME')}`;
   report(network, options, `No longer trusting ${chosenLans(network, options)}.`, effect);
 }

@@ -5,11 +5,11 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { NoAnswerError, Passwords } from '../options/passwords.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { warnOfLockedPeople } from '../output/locked-people.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
-import { program } from '../program.ts';
 
 export interface UserOptions extends DataOptions {
   readonly json?: boolean;
@@ -48,9 +48,9 @@ export async function list({ json, ...options }: UserOptions): Promise<void> {
   else if (users.length > 0) process.stdout.write(`${userTable(users)}\n`);
   else if ((await client.api('GET /api/session')).open) {
     process.stdout.write(
-      `This house is open, so nobody needs a password. To make it private, run: ${program} house close\n`,
+      `This house is open, so nobody needs a password. To make it private, ${runHere('house close')}\n`,
     );
-  } else process.stdout.write(`Nobody has a password yet. To add the owner, run: ${program} user add NAME --owner\n`);
+  } else process.stdout.write(`Nobody has a password yet. To add the owner, ${runHere('user add NAME --owner')}\n`);
   if (!json) warnOfLockedPeople(await client.api('GET /api/profiles'));
 }
 
@@ -107,7 +107,7 @@ export async function password(name: string, options: UserOptions): Promise<void
   );
   const lines = [
     `Changed the password for ${name}. Anyone who used the old one must log in again.`,
-    `Each of their music apps needs a new password too: ${program} user app-password NAME LABEL`,
+    `Each of their music apps needs a new password too: ${commandFor('user app-password NAME LABEL')}`,
   ];
   tellWritten(options, written, lines.map((line) => printable(line)).join('\n'));
 }
@@ -160,7 +160,7 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
   const client = await Client.local(dataFolder(options));
   const users = await client.api('GET /api/users');
   if (users.some(({ rank }) => rank === 'owner')) return;
-  const later = `To add the owner, run: ${program} user add NAME --owner\n`;
+  const later = `To add the owner, ${runHere('user add NAME --owner')}\n`;
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     process.stdout.write(later);
     return;
@@ -185,7 +185,7 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
     process.stdout.write(madeLine(made));
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
-    const advice = `to add one, run: ${program} user add NAME --owner`;
+    const advice = `to add one, ${runHere('user add NAME --owner')}`;
     throw new PeerError('BAD_USAGE', `the house is private now, but has no owner; ${advice}`, { cause: error });
   } finally {
     passwords.close();

@@ -8,8 +8,8 @@ import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { PARTY, profileNamed } from '../../peer/user-data/base/profile.ts';
 import type { Client } from '../client.ts';
+import { commandFor, runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
-import { program } from '../program.ts';
 import { dataFolder, type DataOptions } from './data-folder.ts';
 
 export interface ProfileOptions extends DataOptions {
@@ -33,7 +33,7 @@ export function rememberedProfile(options: DataOptions): string | undefined {
     return text === '' ? undefined : profileNamed(text).name;
   } catch (cause) {
     if (codeOf(cause) === 'ENOENT' || codeOf(cause) === 'ENOTDIR') return undefined;
-    const advice = `choose a person again with: ${program} profile NAME`;
+    const advice = `choose a person again with: ${commandFor('profile NAME')}`;
     throw new PeerError('BAD_FILE', `cannot read ${file}: ${messageOf(cause)}; ${advice}`, { cause });
   }
 }
@@ -67,7 +67,7 @@ export async function hintAtNewProfile(client: Client, options: ProfileOptions):
   if (people.length === 0 || findProfile(people, name)) return;
   const names = people.slice(0, HINTED_MAX).map((person) => person.name);
   const existing = `${names.join(', ')}${people.length > names.length ? ', …' : ''}`;
-  const hint = `Acting as a new person, ${name}. To switch to someone else (${existing}), run: ${program} profile NAME`;
+  const hint = `Acting as a new person, ${name}. To switch to someone else (${existing}), ${runHere('profile NAME')}`;
   process.stderr.write(`${printable(hint)}\n`);
 }
 

@@ -1,7 +1,7 @@
 // Text for the contents of a backup, and for the user data on a backup disk.
 import type { BackupPreviewJson, DataOnDiskJson, DiskBackupJson } from '../../lib/api/backups.ts';
 import type { StorageJson } from '../../lib/api/copies.ts';
-import { program } from '../program.ts';
+import { runHere } from './advice.ts';
 import { plural, printable } from './text.ts';
 
 const dateText = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'long' });
@@ -28,10 +28,10 @@ export function dataOnDiskText(
   { diskId, isFolderMissing }: StorageJson,
 ): string {
   const command = diskId ? 'backup-disk add DIR --with-data' : 'storage --with-data';
-  if (!withData) return `off; to save playlists, likes and history there too, run: ${program} ${command}`;
+  if (!withData) return `off; to save playlists, likes and history there too, ${runHere(command)}`;
   if (isFolderMissing) return 'paused until its disk is connected';
   if (error !== null) return `could not be saved (${printable(error)})`;
   if (isOutranked)
-    return `saved, but a restore would choose the disk's earlier ones; to combine them, run: ${program} restore --from DISK --with-data`;
+    return `saved, but a restore would choose the disk's earlier ones; to combine them, ${runHere('restore --from DISK --with-data')}`;
   return `on, unencrypted; ${savedAtMs === null ? 'nothing saved yet' : `last saved on ${dateText(savedAtMs)}`}`;
 }

@@ -1,14 +1,14 @@
 // Messages of `start` and `status` about a database that has lost changes.
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { Problem } from '../../lib/problems/kinds.ts';
-import { program } from '../program.ts';
+import { commandFor, runHere } from './advice.ts';
 import { printable, quoted } from './text.ts';
 
 const CHECK_PRIVACY =
   'A playlist or listening history that was made private may be shared again. Check those settings, because a backup ' +
   'only has the privacy changes that were made before it was saved.';
 const noBackupText = (): string =>
-  `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
+  `There is no daily backup. If you have saved one, ${runHere('restore --backup FILE')}`;
 
 function lossHeading(noticedAtMs: number): string {
   const day = new Date(noticedAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' });
@@ -22,7 +22,7 @@ export const lossLines = ({ noticedAtMs, backup }: { noticedAtMs: number; backup
   CHECK_PRIVACY,
   backup === null
     ? noBackupText()
-    : `To add what the last daily backup has, run: ${program} restore --backup ${printable(quoted(backup))}`,
+    : `To add what the last daily backup has, ${runHere(`restore --backup ${printable(quoted(backup))}`)}`,
 ];
 
 function otherComputersLines({ members }: Pick<StatusJson, 'members'>): string[] {
@@ -37,7 +37,7 @@ export function lossStatusLines({ noticedAtMs, backup }: Problem<'database-loss'
   const restore =
     backup === null
       ? noBackupText()
-      : `To add what the daily backup ${printable(backup)} has, find its path with \`${program} backup\`, and run: ` +
-        `${program} restore --backup PATH`;
+      : `To add what the daily backup ${printable(backup)} has, find its path with \`${commandFor('backup')}\`, and run: ` +
+        commandFor('restore --backup PATH');
   return [lossHeading(noticedAtMs), ...otherComputersLines(status), CHECK_PRIVACY, restore];
 }

@@ -3,8 +3,7 @@ import type { JoiningJson, LanJson } from '../../lib/api/network.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { Detected } from '../../lib/problems/kinds.ts';
 import { type Exposure, type ExposureKind, exposureProblems } from '../../lib/problems/network.ts';
-import { runOn } from '../../lib/system/command.ts';
-import { program } from '../program.ts';
+import { runHere, runOn } from './advice.ts';
 import { printable } from './text.ts';
 
 /** A headline, followed by details and what to do. */
@@ -39,7 +38,7 @@ export function recognitionNotices(lan: LanJson): Notice[] {
     notices.push([
       `This computer can't identify the router of ${lanText(lan)}, so it recognises that network by its own address there.`,
       'If that address changes, you may have to trust the network again. Another network that assigns the same one could pass for it.',
-      `To require a login everywhere instead, run: ${program} house close`,
+      `To require a login everywhere instead, ${runHere('house close')}`,
     ]);
   }
   return lan.assumed ? [...notices, exposureNotice({ kind: 'assumed-network', lan })] : notices;
@@ -54,7 +53,7 @@ function joiningNotice({ joining }: Detected<'still-open' | 'not-joined'>): Noti
     'Not all of your computers are private yet. Each stays open, and may keep the shared web address, until it joins:',
     ...joining.map(row),
     `To join, ${runOn('each of them', 'house join CODE')}`,
-    `If you no longer have one of them, run: ${program} forget NAME`,
+    `If you no longer have one of them, ${runHere('forget NAME')}`,
   ];
 }
 
@@ -64,13 +63,13 @@ function awayNotice({ lans, asksIfHome }: Detected<'away'>): Notice {
     return [
       `Is this your home network? (${names})`,
       "Until you answer, other devices can't connect. If you say yes, anyone on it can listen, edit and copy your library.",
-      `If it is, run: ${program} house trust`,
-      `If not, run: ${program} house untrust`,
+      `If it is, ${runHere('house trust')}`,
+      `If not, ${runHere('house untrust')}`,
     ];
   return [
     `This local network (${names}) isn't trusted.`,
     "Your library works on this computer, but other devices here can't use it and no new computers can join.",
-    `If this is your home, run: ${program} house trust`,
+    `If this is your home, ${runHere('house trust')}`,
   ];
 }
 
@@ -78,23 +77,23 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   away: awayNotice,
   'untrusted-network': ({ lan }) => [
     `Devices on ${lanText(lan)} can't use your library, because that network isn't trusted.`,
-    `If it belongs to your home, run: ${program} house trust --interface ${quoted(lan.interface)}`,
+    `If it belongs to your home, ${runHere(`house trust --interface ${quoted(lan.interface)}`)}`,
   ],
   'assumed-network': ({ lan }) => [
     `${lanText(lan)} is assumed to be the network that you trusted before the update, ` +
       'but only its subnet could be compared.',
-    `If this is your home, run: ${program} house trust`,
-    `If not, run: ${program} house untrust`,
+    `If this is your home, ${runHere('house trust')}`,
+    `If not, ${runHere('house untrust')}`,
   ],
   exposed: ({ host }) => [
     `Anyone on the internet who can reach ${printable(host)} can listen and edit, because of --advertise.`,
-    `To require a login, run: ${program} house close`,
+    `To require a login, ${runHere('house close')}`,
   ],
   'private-nearby': ({ nearby }) => [
     `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,
     "If it is yours, open this computer's web app, and enter an owner's name and password.",
     `Or, to get its join code, ${runOn('that computer', 'house show')}`,
-    `Then, on this computer, run: ${program} house join CODE`,
+    `Then, on this computer, ${runHere('house join CODE')}`,
   ],
   'still-open': joiningNotice,
   'not-joined': joiningNotice,

@@ -18,7 +18,7 @@ import {
   type LeftOutReason,
   shownTally,
 } from '../../lib/user-data/import-counts.ts';
-import { program } from '../program.ts';
+import { runHere } from './advice.ts';
 import { type Column, type Look, table } from './table.ts';
 import { formatAge, plural, printable, quoted } from './text.ts';
 import { wishlistLines } from './wishlist.ts';
@@ -93,7 +93,7 @@ function missingLines(summary: ImportSummaryJson): string[] {
 
 const scanLines = (): string[] => [
   'The music folders are still being scanned, so some of your songs may not have been found yet.',
-  `To see the progress, run: ${program} status`,
+  `To see the progress, ${runHere('status')}`,
 ];
 
 const omittedLines = ({ unknown, tables, refused }: OmittedFiles): string[] => [
@@ -127,8 +127,8 @@ export function importText(
     acknowledged === 'local only' && LOCAL_ONLY,
     !isPreview &&
       Boolean(wishlist?.total) &&
-      `To see the whole wishlist, run: ${program} wishlist --profile ${quoted(profile)}`,
-    !isPreview && `To undo this import, run: ${program} import --undo ${shortId(id)}`,
+      `To see the whole wishlist, ${runHere(`wishlist --profile ${quoted(profile)}`)}`,
+    !isPreview && `To undo this import, ${runHere(`import --undo ${shortId(id)}`)}`,
     isPreview && 'Nothing was changed. To import, run the command again without --dry-run.',
   ].filter((note) => note !== false);
   return [
@@ -163,7 +163,7 @@ export function pastImportsText(all: readonly PastImportJson[]): string {
     `${shortId(past.id)}  ${filesText(past)}, for ${printable(past.profile)}, ${formatAge(Math.max(0, Date.now() - past.importedAtMs))} ago`,
     `  Added ${countsText(past.added) || 'nothing new'}`,
   ]);
-  return [...lines, '', `To undo one, run: ${program} import --undo ID`].join('\n');
+  return [...lines, '', `To undo one, ${runHere('import --undo ID')}`].join('\n');
 }
 
 export const undoneText = ({ profile, removed, keptPlaylists, acknowledged }: UndoneImportJson): string =>

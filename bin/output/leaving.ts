@@ -2,14 +2,13 @@
 import type { LeavingJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
-import { runOn } from '../../lib/system/command.ts';
-import { program } from '../program.ts';
+import { runHere, runOn } from './advice.ts';
 import { doneText } from './copies.ts';
 import { restoreCopiesCommand } from './recovery.ts';
 import { plural, printable } from './text.ts';
 
 export const stillLeavingText = (): string =>
-  `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
+  `this computer is leaving, so its copies and deletions don't count; to cancel, ${runHere('retire --cancel')}`;
 
 export const NOT_HANDED_OVER =
   "The disk that holds this computer's copies is disconnected, and may have the last copies of some songs. " +

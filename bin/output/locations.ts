@@ -1,6 +1,6 @@
 // Text about computers in other locations, shared by `start`, `status`, `roles` and `doctor`.
 import type { MemberJson, StatusJson } from '../../lib/api/status.ts';
-import { program } from '../program.ts';
+import { runHere } from './advice.ts';
 import { printable } from './text.ts';
 
 /** The members that are online on another LAN. */
@@ -17,7 +17,7 @@ export const privateNetworkHint = (network: {
   network.open && network.tunnels?.length
     ? [
         `Listening away from home over a VPN (${printable(network.tunnels.join(', '))}) needs a private house.`,
-        `To make yours private, run: ${program} house close`,
+        `To make yours private, ${runHere('house close')}`,
       ]
     : [];
 

@@ -1,7 +1,6 @@
 // The offer for songs whose files are missing, although nothing shows that they were deleted.
-import { runOn } from '../../lib/system/command.ts';
-import { program } from '../program.ts';
-import { restoreCopiesCommand } from './recovery.ts';
+import { commandFor, runHere, runOn } from './advice.ts';
+import { restoreCopiesAdvice } from './recovery.ts';
 import { plural, printable } from './text.ts';
 
 interface LostSongs {
@@ -12,11 +11,11 @@ interface LostSongs {
 }
 
 export function lostSongsLines({ songs, canRestore, path }: LostSongs): string[] {
-  const from = path === undefined ? `this computer; for the folder, run: ${program} folders` : printable(path);
+  const from = path === undefined ? `this computer; for the folder, ${runHere('folders')}` : printable(path);
   return [
     `${plural(songs, 'song is', 'songs are')} missing from ${from}`,
-    ...(canRestore ? [`To restore the music from its copies, run: ${restoreCopiesCommand()}`] : []),
-    `If you deleted it, move it to the trash with: ${program} folders remove --missing DIR`,
+    ...(canRestore ? [`To restore the music from its copies, ${restoreCopiesAdvice()}`] : []),
+    `If you deleted it, move it to the trash with: ${commandFor('folders remove --missing DIR')}`,
   ];
 }
 

@@ -4,7 +4,7 @@ import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/user-data/restore-skips.t
 import { RESTORE_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { entryFor, inTableOrder, type Known } from '../../lib/api/later-values.ts';
-import { program } from '../program.ts';
+import { commandFor, runHere } from './advice.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatAge, formatBytes, plural, printable, timeLeft } from './text.ts';
 
@@ -19,13 +19,15 @@ export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['t
   const look = "look in your system's Trash or Recycle Bin";
   if (withoutCopy === songs) return `${news} If that was a mistake, ${look}, because no copies were found.`;
   const rest = withoutCopy > 0 ? `${look} for the ${plural(withoutCopy, 'song')} without a copy, and ` : '';
-  return `${news} If that was a mistake, ${rest}run: ${program} restore --deleted`;
+  return `${news} If that was a mistake, ${rest}${runHere('restore --deleted')}`;
 }
 
 export const wipedTagsText = (songs: number): string =>
-  `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, run: ${program} restore --deleted`;
+  `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, ${runHere('restore --deleted')}`;
 
-export const restoreCopiesCommand = (): string => `${program} restore --copy-only --to DIR --original-names`;
+const RESTORE_COPIES = 'restore --copy-only --to DIR --original-names';
+export const restoreCopiesCommand = (): string => commandFor(RESTORE_COPIES);
+export const restoreCopiesAdvice = (): string => runHere(RESTORE_COPIES);
 
 export function deletedSongsText(
   songs: readonly DeletedSongJson[],
@@ -152,11 +154,11 @@ export function mergedText(merged: MergedJson): string {
   if (incompleteStations.length > 0)
     lines.push(
       `These stations' addresses may have held a token or password, which was left out: ${printable(incompleteStations.join(', '))}`,
-      `To enter one again, run: ${program} station edit NAME --url URL`,
+      `To enter one again, ${runHere('station edit NAME --url URL')}`,
     );
   if (exposed)
     lines.push(
-      `Private playlists and listening are visible to everyone until you make the house private with: ${program} house close`,
+      `Private playlists and listening are visible to everyone until you make the house private with: ${commandFor('house close')}`,
     );
   return lines.join('\n');
 }

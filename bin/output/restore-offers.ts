@@ -2,7 +2,7 @@
 import type { RestoreDiskJson, RestoreDisksJson } from '../../lib/api/restore-offers.ts';
 import { OFFERED_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { Client } from '../client.ts';
-import { program } from '../program.ts';
+import { commandFor } from './advice.ts';
 import { plural, quoted } from './text.ts';
 
 /** Empty if nothing is missing. */
@@ -27,10 +27,10 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
   // Once there is an owner, only owners may add people.
   const owners = accounts.filter(({ rank }) => rank === 'owner').map(({ name }) => quoted(name));
   const additions = [
-    ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `${program} user add ${quoted(name)}`),
-    ...owners.map((name, i) => `${program} user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`),
+    ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => commandFor(`user add ${quoted(name)}`)),
+    ...owners.map((name, i) => commandFor(`user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`)),
   ];
-  return open ? [`${program} house close`, ...additions] : additions;
+  return open ? [commandFor('house close'), ...additions] : additions;
 }
 
 /** The commands for each offer, by its id. */
@@ -45,8 +45,8 @@ export async function restoreCommands(client: Client, list?: RestoreDisksJson): 
     const data = missingText({ ...missing, songs: 0 }) ? ' --with-data' : '';
     const commands = [
       ...(isPrivate ? await privacyCommands(client, from, house) : []),
-      `${program} restore --from ${quoted(from)}${choice}${music}${data} --only-missing`,
-      missing.songs > 0 && folders.length === 0 && `${program} folders add ${to}`,
+      commandFor(`restore --from ${quoted(from)}${choice}${music}${data} --only-missing`),
+      missing.songs > 0 && folders.length === 0 && commandFor(`folders add ${to}`),
     ];
     return [id, commands.filter((command) => command !== false)] as const;
   });

@@ -6,7 +6,7 @@ import { shortId } from '../../lib/ids.ts';
 import { PACE_TIMES } from '../../lib/pace.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import { isAlone } from '../../lib/problems/problems.ts';
-import { program } from '../program.ts';
+import { commandFor, runHere } from './advice.ts';
 import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
 import { wrapped } from './doctor.ts';
@@ -229,12 +229,12 @@ export function statusText(
     ...(hasOthers ? titled('roles', ...roleLines(status, printed)) : []),
     ...[...(gatewayName === null || status.leases.gateway === null ? [] : [webAddress(gatewayName)]), ...addresses].map((url, i) => shown(i === 0 ? 'web app' : '', colors.cyan(printable(url)))),
     ...(network.appPassword ? [shown('apps', `any username, password ${printable(network.appPassword)}`)] : []),
-    ...(network.appPassword === null && !network.open ? [shown('apps', `${program} user app-password NAME LABEL`)] : []),
+    ...(network.appPassword === null && !network.open ? [shown('apps', commandFor('user app-password NAME LABEL'))] : []),
     shown('music', catalog.indexingPercent != null ? colors.cyan(`indexing the library, ${catalog.indexingPercent}%`) : `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} local`),
     ...(catalog.scanning && catalog.indexingPercent == null ? [shown('', colors.cyan(scan))] : []),
     ...(catalog.rereading ? [shown('', `rereading tags for ${plural(catalog.rereading, 'song')}`)] : []),
-    ...(catalog.unreadableFolders ? [shown('', `${plural(catalog.unreadableFolders, 'folder')} can't be read; for details, run: ${program} status --files`)] : []),
-    ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
+    ...(catalog.unreadableFolders ? [shown('', `${plural(catalog.unreadableFolders, 'folder')} can't be read; for details, ${runHere('status --files')}`)] : []),
+    ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, ${runHere('status --files')}`)] : []),
     ...titled('missing', ...problems('missing')),
     ...soundLines(status).map((line) => shown('analysis', line)),
     ...titled(

@@ -9,7 +9,7 @@ import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { FileProblem } from '../../lib/user-data/file-problems.ts';
 import { rulesLine } from '../options/playlist-rules.ts';
-import { program } from '../program.ts';
+import { runHere } from './advice.ts';
 import { type Column, type Look, table } from './table.ts';
 import { plural, printable } from './text.ts';
 
@@ -44,7 +44,7 @@ function fileProblemLines({ id, name, fileProblem, followsFolder }: PlaylistJson
   const source = followsFolder ? 'folder' : 'file';
   return [
     `${printable(name)} is not being updated, because its ${source} ${entryFor(FILE_PROBLEMS, fileProblem) ?? FILE_PROBLEMS.unreadable}.`,
-    `To keep it as an ordinary playlist, run: ${program} playlist detach ${shortId(id)}`,
+    `To keep it as an ordinary playlist, ${runHere(`playlist detach ${shortId(id)}`)}`,
   ];
 }
 

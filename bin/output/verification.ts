@@ -2,7 +2,7 @@
 import type { RepairFailure, VerifyJson } from '../../lib/api/recovery.ts';
 import type { VerificationJson } from '../../lib/api/status.ts';
 import { entryFor } from '../../lib/api/later-values.ts';
-import { program } from '../program.ts';
+import { commandFor, runHere } from './advice.ts';
 import { COPIES_DISK_MISSING } from './recovery.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
 
@@ -21,9 +21,9 @@ const FAILURES: Readonly<Record<RepairFailure, string>> = {
   unwritable: "its folder can't be written to",
 };
 
-const repairAdvice = (): string => `To repair damaged originals from their copies, run: ${program} verify --repair`;
+const repairAdvice = (): string => `To repair damaged originals from their copies, ${runHere('verify --repair')}`;
 const acceptAdvice = (): string =>
-  `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
+  `If you changed them on purpose, as with mp3gain, ${runHere('verify --accept --all')}`;
 
 const problemText = ({ path, reason, ...song }: Problem): string =>
   path === null
@@ -70,7 +70,7 @@ export function verifiedText(result: VerifyJson, { isDiskMissing = false } = {})
     ...(originals.some(({ reason }) => reason === null) ? [repairAdvice(), acceptAdvice()] : []),
     ...(isDiskMissing ? [COPIES_DISK_MISSING] : []),
     ...(!isDiskMissing && originals.some(({ reason }) => reason === 'no-copy')
-      ? [`Replace files without a good copy from a backup, or keep them with: ${program} verify --accept WORDS`]
+      ? [`Replace files without a good copy from a backup, or keep them with: ${commandFor('verify --accept WORDS')}`]
       : []),
     ...(damagedFiles.some(({ path }) => path === null)
       ? ['Damaged copies are replaced in the background, while a computer with the song is online and no music plays.']

@@ -1,28 +1,32 @@
-// Wraps text at spaces. Links and commands stay on one line, however long, so that people can copy them.
-import { plainProgram } from '../program.ts';
+// Wraps text at spaces. Links, and commands passed to `keepWhole`, stay on one line so that people can copy them.
 import { widthOf } from './text.ts';
 
 const COLOR = /\x1b\[[\d;]*m/g;
-/** This program's name: as the user started it, or any path to `spotify-peer`, such as `./spotify-peer.cmd`. */
-const PROGRAM = String.raw`(?:${plainProgram.replaceAll(/[^\w\s]/g, '\\$&')}|\S*spotify-peer(?:\.\w+)?)`;
-/** Other programs that messages suggest, including PowerShell's `Get-…` and `Set-…`. `mpv` only counts before an
- *  option, so that a sentence that starts with its name can still wrap. */
-const TOOLS = String.raw`(?:sudo|mpv(?= -)|npm|docker|cmd|brew|winget|systemctl|journalctl|loginctl|[GS]et-\w+)`;
-/** A command follows a colon or an indent. The colon at the start of an error message doesn't count. */
-const START = `(?<=: |  )(?<!^spotify-peer: )(?:${COLOR.source})*`;
+/** Stands for a command's spaces while a line is wrapped. No line with a control character gets that far. */
+const GLUE = '\0';
+/** Several times the examples of all help. A peer that runs for months forgets its oldest advice. */
+const COMMANDS_MAX = 2_000;
 
-/** A piece of a command's arguments: a quoted string, an escaped character, or any character at which the sentence
- *  doesn't resume. It resumes at `; `, `, `, `. ` or ` (`. */
-const ARGUMENT_PIECE = String.raw`(?:'[^']*'|"[^"]*"|\\.|(?![;,.] | \().)`;
-/** Matches `spotify-peer status;` in "see: spotify-peer status; then try again". */
-const OWN_COMMAND = String.raw`${START}${PROGRAM} ${ARGUMENT_PIECE}*\S*`;
-/** A tool's command, or anything after "run: ", takes the rest of the line, as in "with: sudo ufw allow 7700". */
-const COMMAND_TO_LINE_END = `(?:${START}${TOOLS} |(?<=run: )).+`;
-/** A command in quotes or backticks, with the punctuation after it, as in "Run 'spotify-peer house trust'." */
-const QUOTED_COMMAND = String.raw`(?<quote>['"\x60])(?:${PROGRAM}|${TOOLS}) .*?\k<quote>\S*`;
-const PLAIN_WORD = '[^ ]+';
-/** Captures the spaces before a piece of text that must not be broken, and that piece. */
-const WORD = new RegExp(`( *)(${[OWN_COMMAND, COMMAND_TO_LINE_END, QUOTED_COMMAND, PLAIN_WORD].join('|')})`, 'g');
+/** The commands that this process has made, oldest first. */
+export let knownCommands = new Set<string>();
+
+/** For a second copy of this module, whose output the first copy wraps. */
+export const shareKnownCommands = (shared: Set<string>): void => void (knownCommands = shared);
+
+/** Makes sure that a command is never broken across lines, and returns it. */
+export function keepWhole(command: string): string {
+  knownCommands.delete(command);
+  knownCommands.add(command);
+  if (knownCommands.size > COMMANDS_MAX) knownCommands.delete(knownCommands.values().next().value as string);
+  return command;
+}
+
+/** Longer commands go first, because one may begin with another. */
+const glueCommands = (line: string): string =>
+  [...knownCommands]
+    .filter((command) => line.includes(command))
+    .sort((a, b) => b.length - a.length)
+    .reduce((text, command) => text.replaceAll(command, () => command.replaceAll(' ', GLUE)), line);
 
 /** The start of a line up to its last double space, and a bullet after that: "music  " or "  ! ". */
 const LABEL = /^(.* {2})?([!+-] )?/;
@@ -40,14 +44,14 @@ function wrapLine(line: string, columns: number): string {
   const indent = widthOf(LABEL.exec(plain.slice(0, columns * LABEL_SHARE_MAX))?.[0] ?? '');
   const rows: string[] = [];
   let row = '';
-  for (const [, gap, word = ''] of line.matchAll(WORD)) {
+  for (const [, gap, word = ''] of glueCommands(line).matchAll(/( *)([^ ]+)/g)) {
     if (visibleWidth(row) <= indent || visibleWidth(row + gap + word) <= columns) row += gap + word;
     else {
       rows.push(row);
       row = ' '.repeat(indent + visibleWidth(word) <= columns ? indent : 0) + word;
     }
   }
-  return [...rows, row].join('\n');
+  return [...rows, row].join('\n').replaceAll(GLUE, ' ');
 }
 
 export const wrap = (text: string, columns: number): string =>

@@ -5,9 +5,9 @@ import { shuffle } from '../../lib/music/queue-edits.ts';
 import { allowedVersions } from '../../lib/playback/allowed-versions.ts';
 import { songsToShuffle } from '../../lib/playback/hidden-in-shuffle.ts';
 import type { Client } from '../client.ts';
-import { plural, printable } from '../output/text.ts';
+import { commandFor } from '../output/advice.ts';
+import { plural, printable, quoted } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { playSongs, type PlaySongsOptions } from './play-songs.ts';
 import { PlayRecorder } from './record-plays.ts';
 import { shuffledLibrary } from './shuffled-library.ts';
@@ -69,7 +69,9 @@ export async function heardSongs(
     const what = songs.length === 1 ? titleOf(only) : 'all of these songs';
     throw new PeerError(
       'NOT_FOUND',
-      printable(`${profile} has hidden ${what}, or the artist; see: ${program} hide --profile ${profile}`),
+      printable(
+        `${profile} has hidden ${what}, or the artist; see: ${commandFor(`hide --profile ${quoted(profile)}`)}`,
+      ),
     );
   }
 
@@ -87,7 +89,7 @@ async function withoutExplicit(client: Client, songs: readonly SongJson[], profi
     throw new PeerError(
       'NOT_FOUND',
       printable(
-        `explicit songs are turned off for ${profile}, and there is no clean version; see: ${program} explicit --help`,
+        `explicit songs are turned off for ${profile}, and there is no clean version; see: ${commandFor('explicit --help')}`,
       ),
     );
 

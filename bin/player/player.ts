@@ -6,6 +6,7 @@ import { constants } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
+import { keepWhole } from '../output/wrap.ts';
 import { checkAudioOutput } from './audio-output.ts';
 import { ffplayFailure } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
@@ -54,7 +55,8 @@ export async function choosePlayer(
   }
   const line = await installLine(system);
   const missing = asked === undefined ? 'no audio player found' : `${asked} is not installed`;
-  const install = line === undefined ? 'install mpv, ffplay (ffmpeg) or mpg123' : `install one with: ${line}`;
+  const install =
+    line === undefined ? 'install mpv, ffplay (ffmpeg) or mpg123' : `install one with: ${keepWhole(line)}`;
   throw new PeerError('NO_PLAYER', `${missing}; ${install} (or use the web app, or save the song with --output)`);
 }
 

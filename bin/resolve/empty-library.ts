@@ -1,6 +1,6 @@
 // Explains why nothing is found in a library that is incomplete or has no songs.
 import type { Client } from '../client.ts';
-import { program } from '../program.ts';
+import { commandFor } from '../output/advice.ts';
 import { whyIncomplete } from './scans.ts';
 
 /** Returns a clause to append to a "not found" message, or an empty string if the library is complete and has songs. */
@@ -11,5 +11,5 @@ export async function emptyLibraryHint(client: Client): Promise<string> {
   const { songs, scanning, indexingPercent } = (await client.status()).catalog;
   if (songs > 0) return '';
   if (scanning || indexingPercent != null) return '; the library is still being scanned';
-  return `; the library is empty, so try the demo command, or add music with: ${program} folders add DIR`;
+  return `; the library is empty, so try the demo command, or add music with: ${commandFor('folders add DIR')}`;
 }

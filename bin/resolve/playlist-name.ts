@@ -1,6 +1,6 @@
 // Splits a playlist's name from the words after it, so that `playlist add Road trip first bus` needs no quotes.
 import { PeerError } from '../../lib/errors.ts';
-import { program } from '../program.ts';
+import { commandFor } from '../output/advice.ts';
 import { printable, quoted } from '../output/text.ts';
 
 export interface PlaylistArguments {
@@ -41,4 +41,4 @@ export function splitPlaylistName(
 }
 
 const lineFor = ({ name, words }: PlaylistArguments): string =>
-  printable(`${program} playlist add ${quoted(name)} ${quoted(words.join(' '))}`);
+  printable(commandFor(`playlist add ${quoted(name)} ${quoted(words.join(' '))}`));

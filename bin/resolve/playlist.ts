@@ -8,8 +8,8 @@ import { foldTyped } from '../../lib/music/searched-names.ts';
 import { inEitherSpelling } from '../../lib/music/typed-letters.ts';
 import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
+import { commandFor } from '../output/advice.ts';
 import { plural, printable } from '../output/text.ts';
-import { program } from '../program.ts';
 import { splitPlaylistName } from './playlist-name.ts';
 import { currentName } from '../options/profile.ts';
 
@@ -95,7 +95,7 @@ function choosePlaylist({ profile, all, shared }: Playlists, asked: string, acce
 
   const hint = only
     ? ofOthers.map(({ owner }) => `to use ${owner}'s, add --profile '${owner}'`).join('; ')
-    : `see: ${program} playlist list (names with spaces need quotes)`;
+    : `see: ${commandFor('playlist list')} (names with spaces need quotes)`;
   throw new PeerError('NOT_FOUND', printable(`${profile} has no playlist named '${asked}'; ${hint}`));
 }
 

@@ -5,9 +5,9 @@ import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isTypedName } from '../../lib/music/searched-names.ts';
 import type { Client } from '../client.ts';
+import { runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { program } from '../program.ts';
 import { emptyLibraryHint } from './empty-library.ts';
 import { scanFirst } from './scans.ts';
 
@@ -38,7 +38,7 @@ export async function chooseSongs(client: Client, words: readonly string[], { al
   const song = byId ?? (all ? undefined : await songNamed(client, asked));
   const songs = song ? [song] : all ? (await client.search(asked, SONGS_MAX)).songs : [];
   if (songs.length > 0) return songs;
-  const hint = (await emptyLibraryHint(client)) || `; to list all songs, run: ${program} search`;
+  const hint = (await emptyLibraryHint(client)) || `; to list all songs, ${runHere('search')}`;
   throw new PeerError('NOT_FOUND', printable(`no song matches '${asked}'${hint}`));
 }
 

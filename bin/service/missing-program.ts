@@ -2,7 +2,7 @@
 import { stat } from 'node:fs/promises';
 import { isAbsolute } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
-import { program } from '../program.ts';
+import { runHere } from '../output/advice.ts';
 import type { Installed, StartsAt } from './service.ts';
 
 /** A file that this user isn't allowed to see may still be there for the service's user. */
@@ -22,7 +22,7 @@ export async function missingProgram(words: readonly string[]): Promise<string |
 }
 
 export const missingText = (path: string): string =>
-  `${path} no longer exists; to repair the service, run: ${program} service install`;
+  `${path} no longer exists; to repair the service, ${runHere('service install')}`;
 
 /** When the service will really start, which its manager alone can't tell. */
 export const nextStart = async ({ service, installation }: Installed): Promise<StartsAt> =>

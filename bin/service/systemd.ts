@@ -2,7 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { command } from '../../lib/system/command.ts';
+import { commandFor } from '../output/advice.ts';
+import { keepWhole } from '../output/wrap.ts';
 import { type Account, isRoot, standardData } from './account.ts';
 import { reasonIn } from './failure.ts';
 import type { Service } from './service.ts';
@@ -35,7 +36,7 @@ const isReachable = async (scope: Unit['scope']): Promise<boolean> =>
 const noSystemd = (): PeerError =>
   new PeerError(
     'UNSUPPORTED',
-    `this computer doesn't run systemd; set up your init system to start it at boot with: ${command()} start`,
+    `this computer doesn't run systemd; set up your init system to start it at boot with: ${commandFor('start')}`,
   );
 
 async function enable({ scope, name, file }: Unit, text: string): Promise<void> {
@@ -64,7 +65,7 @@ function controlsOf(unit: Unit): Pick<Service, 'file' | 'uninstall' | 'start' | 
       const log = await tryTool('journalctl', journal, '--lines=6', '--output=cat', '--no-pager');
       return { running: false, problem: reasonIn(log ?? '') ?? 'it stopped unexpectedly' };
     },
-    logs: () => `journalctl ${journal}`,
+    logs: () => keepWhole(`journalctl ${journal}`),
   };
 }
 

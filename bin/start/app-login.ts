@@ -1,7 +1,7 @@
 // The line of `start` that says how music apps log in, and the password that it shows.
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Core } from '../../peer/core/core.ts';
-import { program } from '../program.ts';
+import { runHere } from '../output/advice.ts';
 
 /** A new computer may join another computer's network within its first seconds, which changes its password. */
 const SETTLED_MS: Millis = 3_000;
@@ -12,9 +12,7 @@ export const passwordForLogs = ({ open }: Pick<Core, 'open'>, password: string):
 
 export const appLogin = (peer: Pick<Core, 'open'>, password: string): string => {
   const shown = passwordForLogs(peer, password);
-  return shown === null
-    ? `any username; to see the password, run: ${program} status`
-    : `any username, password ${shown}`;
+  return shown === null ? `any username; to see the password, ${runHere('status')}` : `any username, password ${shown}`;
 };
 
 /** Calls `tell` with the password, and again when it changes, once SETTLED_MS have passed without a network event. */

@@ -4,6 +4,7 @@ import { isLoopback } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
 import { ipv6OnlyLans } from '../../discovery/subnets.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
+import type { Message } from '../../lib/advice.ts';
 import type { OtherVersionJson } from '../../lib/api/status.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
 import type { LogEvent } from '../../lib/log.ts';
@@ -11,6 +12,7 @@ import type { Finding } from '../../peer/doctor/findings.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';
 import type { Peer } from '../../peer/peer.ts';
 import type { ScanProgress } from '../../storage/scanner/scanner.ts';
+import { commandFor, messageText, partsText, runHere } from '../output/advice.ts';
 import { lossLines } from '../output/database.ts';
 import type { Exposure } from '../../lib/problems/network.ts';
 import { exposureNotices } from '../output/exposure.ts';
@@ -20,7 +22,8 @@ import { colorsFor } from '../output/table.ts';
 import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
-import { program, version, withFullCommand } from '../program.ts';
+import { keepWhole } from '../output/wrap.ts';
+import { version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
 import { type Addresses, hasBrowser, headingLines, webAppLines } from './heading.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
@@ -110,7 +113,7 @@ export async function peopleConsole(): Promise<Console> {
     if (told.has(line)) return;
     told.add(line);
     setTimeout(() => told.delete(line), REPEAT_AFTER_MS).unref();
-    print(`  ${colors.yellow('!')} ${printable(withFullCommand(line))}`);
+    print(`  ${colors.yellow('!')} ${printable(line)}`);
   };
   const duties = new DutyLines((lines) => {
     if (isLog) for (const line of lines.handOvers) print(`  ${line}`);
@@ -170,7 +173,7 @@ export async function peopleConsole(): Promise<Console> {
           print(`  Another computer is using a copy of this data folder. ${facts.yields ? 'This' : 'That'} computer will get a new identity, and no data will be lost.`);
           return;
         case 'apart':
-          print(`  Found another house with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To move this computer there, run: ${program} house join ${(facts.network as string).slice(0, 8)} --alone`);
+          print(`  Found another house with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To move this computer there, ${runHere(`house join ${(facts.network as string).slice(0, 8)} --alone`)}`);
           return;
         case 'adopted':
           print('  This computer joined the existing house.');
@@ -216,7 +219,7 @@ export async function peopleConsole(): Promise<Console> {
           print('  The disk is writable again, so changes are being saved.');
           return;
         case 'trouble':
-          warn([facts.what, facts.why].filter(Boolean).join(': '));
+          warn(([facts.what, facts.why].filter(Boolean) as Message[]).map(messageText).join(': '));
           return;
         case 'coordinator':
           duties.coordinator(facts as unknown as CoordinatorFacts);
@@ -299,15 +302,16 @@ export async function peopleConsole(): Promise<Console> {
   async function alone(peer: Peer, finding: Finding | null): Promise<void> {
     if (finding) {
       warn(finding.cause);
-      for (const line of withFullCommand(finding.advice).split('\n')) print(`    ${printable(line)}`);
+      const advice = finding.parts ? partsText(finding.parts.advice) : finding.advice;
+      for (const line of advice.split('\n')) print(`    ${printable(line)}`);
       return;
     }
     if (met || peer.addresses.length === 0) return;
     const advice = await firewallAdvice({ tcp: [peer.port, peer.httpPort], udp: [peer.groupPort, peer.port, MDNS_PORT] });
     print('  No other computers found yet. Start spotify-peer on another computer on the same network.');
     if (!peer.core.open) print(`  ${VPN_ADVICE}`);
-    if (advice) print(`  If it is already running, allow it through the firewall on both computers:\n    ${advice.line}`);
-    else print(`  If it is already running, find out what's wrong with: ${program} doctor`);
+    if (advice) print(`  If it is already running, allow it through the firewall on both computers:\n    ${keepWhole(advice.line)}`);
+    else print(`  If it is already running, find out what's wrong with: ${commandFor('doctor')}`);
   }
 }
 

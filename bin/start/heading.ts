@@ -2,7 +2,9 @@
 import { type PortRefusal, refusalText } from '../../lib/system/free-port.ts';
 import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { StartPlan } from '../../peer/core/startup/start-plan.ts';
-import { inFolder, isClone, program, startLine } from '../program.ts';
+import { runHere } from '../output/advice.ts';
+import { keepWhole } from '../output/wrap.ts';
+import { inFolder, isClone, startLine } from '../program.ts';
 import { planLines } from './plan-lines.ts';
 
 export interface Addresses {
@@ -53,13 +55,13 @@ export function webAppLines(heading: Heading): Line[] {
       ['web app', address],
       ...others.map((url): Line => ['', `${url} ${url === addresses.here ? 'on this computer' : 'on other devices'}`]),
       ...vpn,
-      ['set up', `for a link to this computer's settings, run: ${program} login`],
+      ['set up', `for a link to this computer's settings, ${runHere('login')}`],
     ];
   }
   // Some devices and networks can't look up names that end in .local.
   const fallback: Line[] = heading.hasBrowser
     ? []
-    : [['', `if it doesn't open, use another terminal to run: ${program} login`]];
+    : [['', `if it doesn't open, use another terminal to ${runHere('login')}`]];
   if (isFirstStart)
     return [['set up', 'open this link, then bookmark the page:'], ['', address + loginPath], ...fallback];
   return [['web app', address], ...vpn, ['log in', `in a new browser, open ${address}${loginPath}`], ...fallback];
@@ -73,14 +75,14 @@ function portLines({ number, defaultRefusal }: Heading['port']): Line[] {
 export function headingLines(heading: Heading): Line[] {
   const { name, isOpen } = heading.house;
   const access = isOpen
-    ? `open to anyone on your home network; to make it private, run: ${program} house close`
-    : `private; to see the join code, run: ${program} house show`;
+    ? `open to anyone on your home network; to make it private, ${runHere('house close')}`
+    : `private; to see the join code, ${runHere('house show')}`;
   const options = isOpen ? (name === 'home' ? '' : `--network ${name}`) : '--network-key -';
   const where = isClone ? 'in its clone of the repository' : inFolder ? 'in its spotify-peer folder' : 'on it';
   return [
     ...planLines(heading.plan),
     ['house', name === 'home' ? access : `${name}, ${access}`],
-    ['next', `to add a computer, run this ${where}: ${startLine(options)}`],
+    ['next', `to add a computer, run this ${where}: ${keepWhole(startLine(options))}`],
     ...portLines(heading.port),
   ];
 }

@@ -1,6 +1,6 @@
 // Takes the answer to "Is this your home network?" from the terminal of `start`, while the peer keeps running.
 import { createInterface, type Interface } from 'node:readline';
-import { messageOf } from '../../lib/errors.ts';
+import { sentenceOf } from '../../lib/errors.ts';
 import { outputOf } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -55,6 +55,6 @@ export class HomeAnswers {
 
     lans
       .decide(YES.test(line) ? 'confirmed' : 'refused')
-      .catch((error: unknown) => this.#log('trouble', { what: 'cannot save your answer', why: messageOf(error) }));
+      .catch((error: unknown) => this.#log('trouble', { what: 'cannot save your answer', why: sentenceOf(error) }));
   }
 }

@@ -1,9 +1,8 @@
 // The lines that `start` prints when other computers come online, go offline or move. A computer that joins a network
 // may leave and rejoin it within a second, to bring its user data along, so a short absence is not reported.
 import { shortId } from '../../lib/ids.ts';
-import { runOn } from '../../lib/system/command.ts';
+import { runHere, runOn } from '../output/advice.ts';
 import { after } from './role-lines.ts';
-import { program } from '../program.ts';
 import { printable } from '../output/text.ts';
 
 export interface MemberFacts {
@@ -79,8 +78,8 @@ export class MemberLines {
     this.#stay(peer);
     const where = open ? 'the open house' : 'another house';
     const follow = open
-      ? `run: ${program} house open`
-      : `run: ${program} house join CODE (for the code, ${runOn('that computer', 'house show')})`;
+      ? runHere('house open')
+      : `${runHere('house join CODE')} (for the code, ${runOn('that computer', 'house show')})`;
     const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, ${follow}`;
     this.#say({ sign: '-', text });
   }

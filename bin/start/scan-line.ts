@@ -1,6 +1,6 @@
 // What `start` says when a scan has found songs.
+import { runHere } from '../output/advice.ts';
 import { plural } from '../output/text.ts';
-import { program } from '../program.ts';
 
 export interface ScanFacts {
   readonly songs: number;
@@ -14,5 +14,5 @@ export function describeScan({ songs, problems, unreadableFolders }: ScanFacts):
     ...(unreadableFolders > 0 ? [`${plural(unreadableFolders, 'folder')} can't be read`] : []),
     ...(problems > 0 ? [`${plural(problems, 'file')} skipped`] : []),
   ];
-  return faults.length === 0 ? shared : `${shared}; ${faults.join('; ')} (for details, run: ${program} status --files)`;
+  return faults.length === 0 ? shared : `${shared}; ${faults.join('; ')} (for details, ${runHere('status --files')})`;
 }

@@ -69,8 +69,21 @@ export type WrittenJson = Infer<typeof WrittenSchema>;
 
 export const OkSchema = object({ ok: alwaysTrue });
 
+export const PartsSchema = array(
+  object(
+    { text },
+    {
+      kind: { ...text, description: '`computer` (the one that answers), `command`, `run`, `tool` or a later kind' },
+      program: { ...text, description: 'How the computer that answers runs spotify-peer' },
+      args: array(text, { description: "A command's words after the program" }),
+      computer: { ...text, description: 'Where to run the command, if not on the computer that answers' },
+    },
+  ),
+  { description: 'The same text in parts, so that a client can adapt its commands and name the computer' },
+);
+
 export const ErrorSchema = object({
-  error: object({ code: text, message: text }, { reason: text, values: anyObject }),
+  error: object({ code: text, message: text }, { reason: text, values: anyObject, parts: PartsSchema }),
 });
 export type ErrorJson = Infer<typeof ErrorSchema>;
 

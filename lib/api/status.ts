@@ -2,7 +2,7 @@
 import { FILE_PROBLEMS_MAX } from '../limits.ts';
 import { ROLES } from '../protocol/roles.ts';
 import { SafetySchema } from './copies.ts';
-import { count, id, maybeId, networkId, peerId, text, time } from './fields.ts';
+import { count, id, maybeId, networkId, PartsSchema, peerId, text, time } from './fields.ts';
 import { ApartSchema, exposureFields } from './network.ts';
 import type { Routes } from './route.ts';
 import { array, extend, extensible, flag, type Infer, nullable, number, object, oneOf, record } from './schema.ts';
@@ -46,12 +46,15 @@ export type FindingId =
   | 'other-network'
   | 'nobody-answers';
 
-export const FindingSchema = object({
-  id: { ...text, description: 'ID of the finding, as listed in docs/reference/doctor.md' },
-  cause: text,
-  evidence: text,
-  advice: text,
-});
+export const FindingSchema = object(
+  {
+    id: { ...text, description: 'ID of the finding, as listed in docs/reference/doctor.md' },
+    cause: text,
+    evidence: text,
+    advice: text,
+  },
+  { parts: object({ cause: PartsSchema, evidence: PartsSchema, advice: PartsSchema }) },
+);
 
 const MemberSchema = object(
   {

@@ -7,6 +7,7 @@
 // the choice to save user data on it. To "claim" a disk is to become the one computer that writes to it.
 import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
+import { say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
@@ -310,7 +311,9 @@ export class BackupDisks extends EventEmitter<Events> {
     await this.#looking.runNow();
     const { isSameDisk, mayBeSeparate } = this.reports.of(id);
     if (!this.#connected.has(id))
-      throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer", { reason: 'diskNotConnected' });
+      throw new PeerError('BAD_USAGE', say`that disk isn't connected to ${THIS_COMPUTER}`, {
+        reason: 'diskNotConnected',
+      });
     if (isSameDisk && !mayBeSeparate)
       throw new PeerError('BAD_USAGE', "that backup is on the music's own disk; choose another disk", {
         reason: 'sameDisk',

@@ -9,12 +9,13 @@
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { SavedDataJson } from '../../lib/api/backup-disks.ts';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import { type Network, storeOf } from '../../lib/crypto/network-key.ts';
-import { messageOf, PeerError } from '../../lib/errors.ts';
+import { PeerError, sentenceOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import { defineValue } from '../../lib/records/values.ts';
@@ -162,7 +163,7 @@ export class UserDataOnDisks {
   constructor(options: UserDataOnDisksOptions) {
     this.#options = options;
     const { database, tasks, log } = options;
-    const onError = (error: unknown): void => log('trouble', { what: FAILURE, why: messageOf(error) });
+    const onError = (error: unknown): void => log('trouble', { what: FAILURE, why: sentenceOf(error) });
     this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, () => this.#saveAll());
     const renew = (): void =>
       this.#saveAgainWhere((attempt) => isWorthRenewing(attempt) || attempt.error !== undefined);
@@ -288,7 +289,9 @@ export class UserDataOnDisks {
     const { backupDisks } = await this.#options.session();
     const disk = backupDisks.connected.find((one) => one.id === id);
     if (!disk)
-      throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer", { reason: 'diskNotConnected' });
+      throw new PeerError('BAD_USAGE', say`that disk isn't connected to ${THIS_COMPUTER}`, {
+        reason: 'diskNotConnected',
+      });
 
     const check = (): Promise<void> => disk.check();
     try {

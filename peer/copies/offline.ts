@@ -1,6 +1,7 @@
 // Keeps pinned albums and playlists on this computer as they change, and the whole library if it keeps a full copy.
 // If it keeps the off-site backup, it also downloads the songs of other LANs.
 // Downloads are queued a few at a time, and the queue is topped up as they finish.
+import { say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { Collection, PinnedCollectionJson } from '../../lib/api/copies.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
@@ -165,8 +166,7 @@ export class Offline {
       return;
     throw new PeerError(
       'TOO_LARGE',
-      `these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of this computer's ` +
-        `${formatBytes(cache.bytesMax)} for copies is available; stop keeping something, or raise that limit`,
+      say`these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of ${THIS_COMPUTER}'s ${formatBytes(cache.bytesMax)} for copies is available; stop keeping something, or raise that limit`,
       { reason: 'noSpaceForCopies' },
     );
   }

@@ -1,4 +1,5 @@
 // Songs that people keep on this machine: fetched before all others, and never dropped, whoever else has them.
+import { commandFor, type Message, say, THIS_COMPUTER } from '../../lib/advice.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINS_MAX } from '../../lib/limits.ts';
@@ -13,13 +14,12 @@ import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { Copying } from './copying.ts';
 import type { Keeping } from './keeping.ts';
-import { command } from '../../lib/system/command.ts';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 
-function noSpace(bytes: number, why: string): PeerError {
-  const advice = `raise the limit with: ${command()} storage --cache SIZE`;
-  const message = `the song needs ${megabytes(bytes)}, but ${why} ${advice}`;
+function noSpace(bytes: number, why: Message): PeerError {
+  const advice = say`raise the limit with: ${commandFor('storage --cache SIZE')}`;
+  const message = say`the song needs ${megabytes(bytes)}, but ${why} ${advice}`;
   return new PeerError('TOO_LARGE', message, { reason: 'noSpaceForCopies' });
 }
 
@@ -193,7 +193,7 @@ export class Pins {
     const bytes = diskBytesOf(description);
     if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `a computer can be asked to keep at most ${PINS_MAX} songs`);
     if (bytes > bytesMax)
-      throw noSpace(bytes, `this computer's space for copies is limited to ${megabytes(bytesMax)};`);
+      throw noSpace(bytes, say`${THIS_COMPUTER}'s space for copies is limited to ${megabytes(bytesMax)};`);
     let pinnedBytes = 0;
     for (const [id, pinned] of this.all) {
       const other = await catalog.encoding(id);
@@ -206,8 +206,8 @@ export class Pins {
     const lastBytes = others.reduce((sum, other) => sum + cache.bytesOf(other), 0);
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
     const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';
-    const taken = `this computer's space for copies is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is used by songs that you chose to keep${copies}`;
-    throw noSpace(bytes, `${taken}; stop keeping a song, or`);
+    const taken = say`${THIS_COMPUTER}'s space for copies is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is used by songs that you chose to keep${copies}`;
+    throw noSpace(bytes, say`${taken}; stop keeping a song, or`);
   }
 
   /** The one that is pinned, one that is reachable, else the first. */

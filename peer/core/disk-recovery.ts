@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { rm, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { everySecond } from '../../lib/clocks/every-second.ts';
-import { messageOf } from '../../lib/errors.ts';
+import { sentenceOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { type Database, writeFailureOf } from '../../storage/database.ts';
@@ -67,7 +67,7 @@ export function recoverDisk(options: DiskRecoveryOptions): () => void {
     if (!failure || isTrying || clock.now() - lastTry < pauseMs) return;
     isTrying = true;
     attempt()
-      .catch((error: unknown) => log('trouble', { what: 'cannot reopen the database', why: messageOf(error) }))
+      .catch((error: unknown) => log('trouble', { what: 'cannot reopen the database', why: sentenceOf(error) }))
       .finally(() => (isTrying = false));
   });
 }

@@ -1,6 +1,7 @@
 // The evidence that an examination gathers, and the diagnosis that a rule derives from it.
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
+import { type Message, say } from '../../lib/advice.ts';
 import type { LanJson } from '../../lib/api/network.ts';
 import type { OtherVersionJson, UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
@@ -53,11 +54,11 @@ export interface Evidence {
 
 export interface Diagnosis {
   /** Cause in one plain sentence. */
-  readonly cause: string;
+  readonly cause: Message;
   /** The measurement that shows it. */
-  readonly evidence: string;
+  readonly evidence: Message;
   /** Steps that help on this system. */
-  readonly advice: string;
+  readonly advice: Message;
 }
 
 /** Looks for one cause. */
@@ -82,4 +83,4 @@ export function machineNames(machines: readonly ProbedMachine[]): string {
 }
 
 /** A command on a line of its own, so that people can copy it. */
-export const commandLine = (command: string): string => `\n    ${command}`;
+export const commandLine = (command: Message): Message => say`\n    ${command}`;

@@ -1,12 +1,20 @@
 // The rules by which `doctor` finds faults between this computer and the others: in switches, access points, routers
 // and connections. Each rule returns a diagnosis, or undefined if the evidence doesn't show its fault.
 import { isOnLink } from '../../discovery/interfaces.ts';
+import {
+  commandFor,
+  joinMessages,
+  type Message,
+  runOn,
+  say,
+  THIS_COMPUTER,
+  THIS_COMPUTER_FIRST,
+} from '../../lib/advice.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { OLDEST_RELEASE } from '../transport/stream/program-version.ts';
 import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
 import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
-import { command, runOn } from '../../lib/system/command.ts';
 
 /** The packet loss from which a connection counts as weak. */
 const WEAK_PERCENT = 20;
@@ -24,8 +32,8 @@ const areAllDistant = (machines: readonly ProbedMachine[]): boolean =>
   machines.length > 0 && machines.every(({ isDistant }) => isDistant);
 
 /** Ends a sentence. Only one peer can use a data folder, so the running one has to stop first. */
-const restartWith = (machine?: ProbedMachine): string =>
-  `stop spotify-peer and run:${commandLine(`${command()} start --join ${machine?.address?.host ?? 'ADDRESS'}`)}`;
+const restartWith = (machine?: ProbedMachine): Message =>
+  say`stop spotify-peer and run:${commandLine(commandFor(`start --join ${machine?.address?.host ?? 'ADDRESS'}`))}`;
 
 /** Extra advice for a container or WSL, whose own network may be cut off from the LAN. */
 const INSIDE = {
@@ -43,9 +51,9 @@ export const movedMachine: Rule = ({ machines }) => {
 
   const before = [...moved.knownAt.values()].map(({ host }) => host).join(', ');
   return {
-    cause: `${moved.label} has a new address, and multicast is not announcing it to this computer.`,
+    cause: say`${moved.label} has a new address, and multicast is not announcing it to ${THIS_COMPUTER}.`,
     evidence: `It was at ${before} and now responds at ${moved.answersAt?.host}.`,
-    advice: `To prevent this, give it a fixed address in the router's settings. Until then, ${restartWith(moved)}`,
+    advice: say`To prevent this, give it a fixed address in the router's settings. Until then, ${restartWith(moved)}`,
   };
 };
 
@@ -82,13 +90,13 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const deaf = machines.filter((machine) => machine.answers && machine.isHeard && machine.callsHeard === 0);
   const unheard = machines.filter((machine) => machine.answers && machine.isUnheard && hearsCalls(machine));
 
-  const told = (those: readonly ProbedMachine[], cause: string, evidence: string) => ({
+  const told = (those: readonly ProbedMachine[], cause: Message, evidence: string) => ({
     cause,
     evidence,
-    advice: `The usual cause is a firewall there. To check, ${runOn(machineNames(those), 'doctor')}`,
+    advice: say`The usual cause is a firewall there. To check, ${runOn(machineNames(those), 'doctor')}`,
   });
-  const notHeardBy = (those: readonly ProbedMachine[]): string =>
-    `This computer receives traffic from ${machineNames(those)}, but its own traffic does not get through.`;
+  const notHeardBy = (those: readonly ProbedMachine[]): Message =>
+    say`${THIS_COMPUTER_FIRST} receives traffic from ${machineNames(those)}, but its own traffic does not get through.`;
 
   if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing it sends gets a reply.');
   if (deaf.length > 0 && calls >= PROBES_MIN) {
@@ -96,7 +104,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
   }
 
   if (unheard.length === 0) return undefined;
-  const cause = `This computer can reach ${machineNames(unheard)}, but receives nothing back.`;
+  const cause = say`${THIS_COMPUTER_FIRST} can reach ${machineNames(unheard)}, but receives nothing back.`;
   return told(
     unheard,
     cause,
@@ -118,9 +126,9 @@ export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
   return {
     cause: isEverywhere
       ? 'This network blocks multicast, which computers use to find each other.'
-      : `Multicast, which computers use to find each other, is blocked between this computer and ${machineNames(cut)}.`,
+      : say`Multicast, which computers use to find each other, is blocked between ${THIS_COMPUTER} and ${machineNames(cut)}.`,
     evidence: `${machineNames(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
-    advice: `Allow multicast in the router or access point settings. Until then, only computers with neighbouring addresses find each other. If these two don't, ${restartWith(first)}`,
+    advice: say`Allow multicast in the router or access point settings. Until then, only computers with neighbouring addresses find each other. If these two don't, ${restartWith(first)}`,
   };
 };
 
@@ -152,13 +160,17 @@ export const weakConnection: Rule = ({ machines }) => {
   };
 };
 
+const withoutRepeats = (messages: readonly Message[]): Message[] => [
+  ...new Map(messages.map((message) => [String(message), message])).values(),
+];
+
 export const unreachableMember: Rule = ({ unreachable = [] }) =>
   unreachable.length === 0
     ? undefined
     : {
-        cause: `This computer can't reach ${unreachable.map(unreachableName).join(', ')}.`,
+        cause: say`${THIS_COMPUTER_FIRST} can't reach ${unreachable.map(unreachableName).join(', ')}.`,
         evidence: unreachable.map(unreachableEvidence).join(' '),
-        advice: [...new Set(unreachable.map(unreachableAdvice))].join('\n'),
+        advice: joinMessages(withoutRepeats(unreachable.map(unreachableAdvice)), '\n'),
       };
 
 export const otherLan: Rule = ({ interfaces, machines }) => {
@@ -175,7 +187,7 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
 
   const own = interfaces.map(({ address }) => address).join(', ');
   return {
-    cause: `This computer is on a different subnet from ${machineNames(far)}.`,
+    cause: say`${THIS_COMPUTER_FIRST} is on a different subnet from ${machineNames(far)}.`,
     evidence: `Its address is ${own}, and ${first.label} is at ${first.address?.host}.`,
     advice:
       'Connect both to the same router. A second router behind the first creates a separate network. If you are away from home, connect your VPN instead.',
@@ -187,7 +199,7 @@ export const outdatedRelease: Rule = ({ outdated = [] }) => {
   const names = outdated.map(({ name }) => name).join(', ');
   return {
     cause: `The release of spotify-peer on ${names} is too old for this house.`,
-    evidence: `This computer works with release ${OLDEST_RELEASE} and later, and has refused to connect.`,
+    evidence: say`${THIS_COMPUTER_FIRST} works with release ${OLDEST_RELEASE} and later, and has refused to connect.`,
     advice: `Update spotify-peer on ${names}. Nothing is lost until then.`,
   };
 };
@@ -198,7 +210,7 @@ export const otherVersion: Rule = ({ machines }) => {
   if (!first) return undefined;
   return {
     cause: `An incompatible version of spotify-peer is running on ${machineNames(others)}.`,
-    evidence: `${first.label} uses protocol version ${first.version}, and this computer uses version ${PROTOCOL_VERSION}.`,
+    evidence: say`${first.label} uses protocol version ${first.version}, and ${THIS_COMPUTER} uses version ${PROTOCOL_VERSION}.`,
     advice: 'Update spotify-peer on all computers.',
   };
 };
@@ -212,10 +224,13 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   return {
     cause: 'The other computers are in a different house.',
     evidence: `Computers with a different house name or join code: ${moved.length > 0 ? machineNames(moved) : elsewhere.size}.`,
-    advice: [
-      `If they are yours, ${runOn('a computer whose house is private', 'house show')}`,
-      `With the join code that it shows, ${runOn('the others', 'house join CODE')}`,
-    ].join('\n'),
+    advice: joinMessages(
+      [
+        say`If they are yours, ${runOn('a computer whose house is private', 'house show')}`,
+        say`With the join code that it shows, ${runOn('the others', 'house join CODE')}`,
+      ],
+      '\n',
+    ),
   };
 };
 
@@ -235,9 +250,12 @@ export const nobodyAnswers: Rule = (evidence) => {
   return {
     cause: 'No other computer is responding.',
     evidence: `No replies to ${calls} requests on ${where}.`,
-    advice: [
-      `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
-      `Otherwise the network may block multicast. To check, get the other computer's address from the first line of its doctor, then ${restartWith()}`,
-    ].join('\n'),
+    advice: joinMessages(
+      [
+        `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
+        say`Otherwise the network may block multicast. To check, get the other computer's address from the first line of its doctor, then ${restartWith()}`,
+      ],
+      '\n',
+    ),
   };
 };

@@ -1,9 +1,9 @@
 // The rules by which `doctor` finds faults of this computer. Each rule returns a diagnosis, or undefined if the
 // evidence doesn't show its fault.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
+import { commandFor, type Message, say, THIS_COMPUTER, THIS_COMPUTER_FIRST, toolCommand } from '../../lib/advice.ts';
 import type { AccessJson } from '../../lib/api/computer.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import { command } from '../../lib/system/command.ts';
 import { quotePowerShell } from '../../lib/system/powershell.ts';
 import { PROBES_MIN, commandLine, type Diagnosis, isAbroad, lanOf, type Rule } from './evidence.ts';
 
@@ -14,7 +14,7 @@ export const noNetwork: Rule = ({ interfaces }) =>
   interfaces.length > 0
     ? undefined
     : {
-        cause: 'This computer is not connected to a network.',
+        cause: say`${THIS_COMPUTER_FIRST} is not connected to a network.`,
         evidence: 'No network interface has an IPv4 address.',
         advice: 'Plug in a network cable, or connect to your home Wi-Fi.',
       };
@@ -26,7 +26,7 @@ export const onlyIpv6: Rule = (evidence) => {
   return {
     cause: 'This network has only IPv6, and computers need IPv4 to find each other.',
     evidence: `There is an IPv6 address on ${ipv6Only.join(', ')}, but no IPv4 address.`,
-    advice: "Turn on IPv4 (DHCP) for the local network in the router's settings, and in this computer's.",
+    advice: say`Turn on IPv4 (DHCP) for the local network in the router's settings, and in ${THIS_COMPUTER}'s.`,
   };
 };
 
@@ -42,13 +42,13 @@ export const portTaken: Rule = ({ portsTaken: [taken], platform }) => {
   const { port, use } = taken;
   const lost =
     use === 'names'
-      ? 'names such as spotify-peer.local do not work on this computer'
-      : 'this computer cannot hear from the others';
+      ? say`names such as spotify-peer.local do not work on ${THIS_COMPUTER}`
+      : say`${THIS_COMPUTER} cannot hear from the others`;
   const show = SHOW_PORT[platform]?.(port);
   return {
-    cause: `Another program has exclusive use of UDP port ${port}, so ${lost}.`,
+    cause: say`Another program has exclusive use of UDP port ${port}, so ${lost}.`,
     evidence: `The system refuses to share port ${port}.`,
-    advice: `Quit that program, or configure it to share the port.${show ? ` To find it:${commandLine(show)}` : ''}`,
+    advice: say`Quit that program, or configure it to share the port.${show ? say` To find it:${commandLine(toolCommand(show))}` : ''}`,
   };
 };
 
@@ -64,15 +64,15 @@ export const windowsFirewall: Rule = (evidence) => {
   if (isPublic && isAbroad(evidence)) return undefined;
 
   const makePrivate = `Set-NetConnectionProfile -InterfaceAlias ${quotePowerShell(name)} -NetworkCategory Private`;
-  const allow = commandLine(firewall.line);
+  const allow = commandLine(toolCommand(firewall.line));
   return {
     cause: 'Windows Firewall is blocking connections from other computers.',
     evidence: hasBlockRule
       ? `A firewall rule blocks node.exe on ${name}${isPublic ? ', which is set up as a public network' : ''}.`
       : `${name} is set up as a public network, and no rule allows spotify-peer there.`,
     advice: isPublic
-      ? `If this is your home network, make it private and allow spotify-peer:${commandLine(makePrivate)}${allow}`
-      : `Disable that rule and allow spotify-peer:${allow}`,
+      ? say`If this is your home network, make it private and allow spotify-peer:${commandLine(toolCommand(makePrivate))}${allow}`
+      : say`Disable that rule and allow spotify-peer:${allow}`,
   };
 };
 
@@ -86,13 +86,13 @@ export const hostFirewall: Rule = (evidence) => {
   if (!isDeaf || (arrived !== undefined && arrived < calls / 2)) return undefined;
 
   return {
-    cause: 'A firewall on this computer is blocking traffic from other computers.',
+    cause: say`A firewall on ${THIS_COMPUTER} is blocking traffic from other computers.`,
     evidence:
       arrived === undefined
-        ? `This computer did not even receive its own multicast packets (${calls} sent).`
-        : `${calls} multicast packets reached this computer, but none was delivered to a program.`,
+        ? say`${THIS_COMPUTER_FIRST} did not even receive its own multicast packets (${calls} sent).`
+        : say`${calls} multicast packets reached ${THIS_COMPUTER}, but none was delivered to a program.`,
     advice: firewall
-      ? `Allow spotify-peer through the firewall:${commandLine(firewall.line)}`
+      ? say`Allow spotify-peer through the firewall:${commandLine(toolCommand(firewall.line))}`
       : 'Allow UDP ports 17783, 17784 and 5353 and TCP ports 17784 and 7700 through the firewall.',
   };
 };
@@ -137,7 +137,7 @@ export const blockedSends = (sends: AccessJson['sends'], platform: NodeJS.Platfo
     };
   }
   return {
-    cause: 'This computer is blocking what spotify-peer sends to the local network.',
+    cause: say`${THIS_COMPUTER_FIRST} is blocking what spotify-peer sends to the local network.`,
     evidence: seen,
     advice:
       'Allow outgoing UDP to ports 17783, 17784 and 5353 in the firewall. If you use a VPN, allow local network access in its settings.',
@@ -155,33 +155,33 @@ export const foreignAddress: Rule = (evidence) => {
 
   const own = lanOf(evidence).map(({ address }) => address);
   return {
-    cause: `This computer has an address from a different subnet (${own.join(', ')}).`,
+    cause: say`${THIS_COMPUTER_FIRST} has an address from a different subnet (${own.join(', ')}).`,
     evidence: `${stranger.label} is on the same physical network, but sends from ${stranger.heardAt?.host}.`,
-    advice: 'Disconnect this computer from the network and reconnect it, so that the router assigns it a new address.',
+    advice: say`Disconnect ${THIS_COMPUTER} from the network and reconnect it, so that the router assigns it a new address.`,
   };
 };
 
-function routerText({ router, identifiedBy }: LanJson): string {
+function routerText({ router, identifiedBy }: LanJson): Message {
   if (router) return `router ${router}`;
   if (identifiedBy === 'upnp') return 'a router that is identified by its UPnP id';
-  return identifiedBy === 'address' ? "a router that this computer can't identify" : 'no router';
+  return identifiedBy === 'address' ? say`a router that ${THIS_COMPUTER} can't identify` : 'no router';
 }
 
 export const untrustedLan: Rule = ({ untrusted: [lan] = [] }) =>
   lan && {
-    cause: "This computer is on a local network that it doesn't trust, so other devices here can't use your library.",
-    evidence: `${lan.subnet} on ${lan.interface}, with ${routerText(lan)}, is not a trusted network.`,
-    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run:${commandLine(`${command()} house trust`)}`,
+    cause: say`${THIS_COMPUTER_FIRST} is on a local network that it doesn't trust, so other devices here can't use your library.`,
+    evidence: say`${lan.subnet} on ${lan.interface}, with ${routerText(lan)}, is not a trusted network.`,
+    advice: say`If you are away from home, nothing is wrong. If this is your home, for example with a new router, run:${commandLine(commandFor('house trust'))}`,
   };
 
 export const receiveBuffer: Rule = ({ dropped, platform }) =>
   dropped < DROPPED_MIN
     ? undefined
     : {
-        cause: 'This computer is dropping packets because its receive buffer is too small.',
+        cause: say`${THIS_COMPUTER_FIRST} is dropping packets because its receive buffer is too small.`,
         evidence: `The system dropped ${dropped.toLocaleString('en')} packets for spotify-peer.`,
         advice:
           platform === 'linux'
-            ? `Allow a larger buffer, then restart spotify-peer:${commandLine('sudo sysctl -w net.core.rmem_max=4194304')}`
-            : 'Quit programs that are keeping this computer busy, then restart spotify-peer.',
+            ? say`Allow a larger buffer, then restart spotify-peer:${commandLine(toolCommand('sudo sysctl -w net.core.rmem_max=4194304'))}`
+            : say`Quit programs that are keeping ${THIS_COMPUTER} busy, then restart spotify-peer.`,
       };

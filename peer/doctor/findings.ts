@@ -1,13 +1,24 @@
 // Applies the rules to an examination's evidence. A finding is a cause, with its evidence and advice.
 // docs/reference/doctor.md has a section for each.
+import { type Part, partsOf } from '../../lib/advice.ts';
 import type { Evidence, Rule, Diagnosis } from './evidence.ts';
 import * as between from './faults-between.ts';
 import * as here from './faults-here.ts';
 import { FINDING_IDS, type FindingId } from './finding-ids.ts';
 
-export interface Finding extends Diagnosis {
+export interface Finding extends Readonly<Record<keyof Diagnosis, string>> {
   readonly id: FindingId;
+  /** The same texts as data, for a terminal or a page to adapt. */
+  readonly parts?: Readonly<Record<keyof Diagnosis, readonly Part[]>>;
 }
+
+const findingOf = (id: FindingId, { cause, evidence, advice }: Diagnosis): Finding => ({
+  id,
+  cause: String(cause),
+  evidence: String(evidence),
+  advice: String(advice),
+  parts: { cause: partsOf(cause), evidence: partsOf(evidence), advice: partsOf(advice) },
+});
 
 const RULES: { readonly [Id in FindingId]: Rule } = {
   'no-network': (evidence) => here.onlyIpv6(evidence) ?? here.noNetwork(evidence),
@@ -42,7 +53,7 @@ const ALONE: readonly FindingId[] = ['other-network', 'nobody-answers'];
 export function findingsOf(evidence: Evidence): readonly Finding[] {
   const found = FINDING_IDS.flatMap((id) => {
     const told = evidence.isWholeHouseHere && ALONE.includes(id) ? undefined : RULES[id](evidence);
-    return told ? [{ id, ...told }] : [];
+    return told ? [findingOf(id, told)] : [];
   });
   const apart = found.find(({ id }) => !BESIDES.includes(id));
   // A computer has to be updated whatever else is wrong.

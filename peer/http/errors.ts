@@ -1,6 +1,7 @@
 // Turns errors into HTTP answers: a status, a code for programs and one line for people. Bugs of ours are answered without details.
+import { type Message, say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { ErrorJson } from '../../lib/api/fields.ts';
-import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
+import { codeOf, type ErrorCode, messageOf, PeerError, sentenceOf } from '../../lib/errors.ts';
 import { DiskError, reasonOf } from '../../storage/disks/disk-error.ts';
 
 const STATUS: Partial<Record<ErrorCode, number>> = {
@@ -40,13 +41,13 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
 };
 
 /** The data folder's errors name paths on this computer, which not every caller may see. */
-function publicMessageOf(error: PeerError): string {
-  if (error.code !== 'DISK_FULL' && error.code !== 'DATA_FOLDER_UNUSABLE') return messageOf(error);
+function publicMessageOf(error: PeerError): Message {
+  if (error.code !== 'DISK_FULL' && error.code !== 'DATA_FOLDER_UNUSABLE') return sentenceOf(error);
   const reason = reasonOf(error.cause);
   if (error.code === 'DISK_FULL' && (!reason || codeOf(error.cause) === 'ENOSPC'))
-    return "this computer's disk is full; free up space on it and try again";
+    return say`${THIS_COMPUTER}'s disk is full; free up space on it and try again`;
   const why = reason ? ` (${reason})` : '';
-  return `this computer cannot write to its data folder${why}; check its disk, and restart spotify-peer on it`;
+  return say`${THIS_COMPUTER} cannot write to its data folder${why}; check its disk, and restart spotify-peer on it`;
 }
 
 /** Requests that fastify itself refuses, by status: a bad URL, or a body that is too large, not JSON or of another type. */
@@ -72,7 +73,8 @@ export function httpErrorOf(error: unknown): HttpError {
     const isAboutDisk = error instanceof DiskError;
     if (STATUS[code] === undefined && !isAboutDisk) return httpError(500, code, 'the request failed on the server');
     const message = isAboutDisk ? messageOf(error) : publicMessageOf(error);
-    return { status: STATUS[code] ?? 500, body: { error: { code, message, ...(reason && { reason, values }) } } };
+    const details = { ...(reason && { reason, values }), ...(typeof message !== 'string' && { parts: message.parts }) };
+    return { status: STATUS[code] ?? 500, body: { error: { code, message: String(message), ...details } } };
   }
   const status = (error as { statusCode?: unknown } | null)?.statusCode;
   const refused = typeof status === 'number' && codeOf(error)?.startsWith('FST_') ? REFUSED.get(status) : undefined;

@@ -1,6 +1,7 @@
 // Knows whether this computer's database is damaged or has lost changes, and which daily backup can help.
 import { join } from 'node:path';
 import type { DatabaseJson } from '../../lib/api/status.ts';
+import { sentenceOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import { latestCommits } from '../../storage/commit-log.ts';
@@ -103,7 +104,7 @@ export class DatabaseHealth {
   }
 
   #logDamage(damage: string): void {
-    this.#options.log('trouble', { what: damaged(damage).message });
+    this.#options.log('trouble', { what: sentenceOf(damaged(damage)) });
   }
 
   #logLoss(): void {

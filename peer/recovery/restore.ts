@@ -3,8 +3,8 @@
 // A request with `from` reads a backup disk. Any other is served from the library's copies, and restores the trash, the
 // songs of one computer, or the songs that exist only as copies. It writes into the folder `to`, or with `inPlace` back
 // into the music folders.
+import { runHere, say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { RestoreJson, RestorePreviewJson, RestoreRequest } from '../../lib/api/recovery.ts';
-import { command } from '../../lib/system/command.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
@@ -220,7 +220,7 @@ export class Restore {
     if (roots.length > 0) return roots;
     throw new PeerError(
       'BAD_USAGE',
-      "this computer's music folders are empty or missing; choose a folder with --to DIR",
+      say`${THIS_COMPUTER}'s music folders are empty or missing; choose a folder with --to DIR`,
       { reason: 'noMusicFolder' },
     );
   }
@@ -255,7 +255,7 @@ export class Restore {
     if (running?.state === 'running')
       throw new PeerError(
         'BUSY',
-        `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
+        say`a restore into ${running.to} is still running; wait for it, or ${runHere('restore --cancel')}`,
         { reason: 'restoreRunning' },
       );
 
@@ -319,15 +319,15 @@ export class Restore {
     if (plan.files.length > 0) return plan;
 
     if (!machine) {
-      const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';
-      throw new PeerError('NOT_FOUND', `there are no songs in the trash to restore${hint}`, {
+      const hint = isFolderMissing() ? say`. ${missingFolderHint(self())}` : '';
+      throw new PeerError('NOT_FOUND', say`there are no songs in the trash to restore${hint}`, {
         reason: 'nothingToRestore',
       });
     }
     const name = this.#options.nameOf(machine) || shortId(machine);
     throw new PeerError(
       'NOT_FOUND',
-      `${name} has no songs of its own; if they were deleted, run: ${command()} restore --deleted`,
+      say`${name} has no songs of its own; if they were deleted, ${runHere('restore --deleted')}`,
       { reason: 'nothingToRestore' },
     );
   }

@@ -1,5 +1,5 @@
 // Starts and stops the kinds of output. Each has a folder here, and a line in OUTPUTS in peer/peer.ts.
-import { messageOf } from '../../lib/errors.ts';
+import { sentenceOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Core } from '../core/core.ts';
 import type { PlayUrls } from '../streaming/play-urls.ts';
@@ -31,7 +31,7 @@ export function startOutputs(loaders: readonly OutputLoader[], host: SpeakerHost
   const outputs = loaders.map((load) =>
     load()
       .then(({ start }) => start(host))
-      .catch((error: unknown) => void host.log('trouble', { what: 'speaker', why: messageOf(error) })),
+      .catch((error: unknown) => void host.log('trouble', { what: 'speaker', why: sentenceOf(error) })),
   );
 
   return {

@@ -1,8 +1,8 @@
 // Decides which playlists, and whose listening, a person may see. Every route that returns such data asks a `Viewer`.
 // docs/internals/SECURITY.md describes the rules.
+import { runHere, say } from '../../lib/advice.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
-import { command } from '../../lib/system/command.ts';
 import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
 import { declarationOf, type KindName, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import type { HiddenThing } from './hidden.ts';
@@ -64,7 +64,7 @@ export class Viewer {
     if (this.hasAccounts) return;
     throw new PeerError(
       'BAD_USAGE',
-      `${what} requires a private house with logins, because otherwise anyone can use any name; to set that up, run: ${command()} house close`,
+      say`${what} requires a private house with logins, because otherwise anyone can use any name; to set that up, ${runHere('house close')}`,
       { reason: 'needsPrivateHouse' },
     );
   }

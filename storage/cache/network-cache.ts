@@ -2,7 +2,7 @@
 // left wait on the same disk, and count towards the same bound (other-caches.ts).
 import { basename, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
-import { messageOf } from '../../lib/errors.ts';
+import { sentenceOf } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -65,7 +65,7 @@ export async function moveNetworkCache({ from, to }: Move, options: NetworkCache
     await moveCache(cachesFolder(options), from, to);
     return true;
   } catch (error) {
-    log('trouble', { what: "cannot move this computer's copies to this house; will retry at the next start", why: messageOf(error) });
+    log('trouble', { what: "cannot move this computer's copies to this house; will retry at the next start", why: sentenceOf(error) });
     return false;
   }
 }
@@ -81,7 +81,7 @@ export async function sweepNetworkCaches(
   try {
     await sweepCaches(cachesFolder({ data, folder }), { network, left, fates, bytesMax, now });
   } catch (error) {
-    log('trouble', { what: 'cannot remove the copies from other houses', why: messageOf(error) });
+    log('trouble', { what: 'cannot remove the copies from other houses', why: sentenceOf(error) });
   }
 }
 
@@ -123,7 +123,7 @@ export class NetworkCache {
           if (!damaged.has(payload)) log('damaged', { payload });
           damaged.set(payload, true);
         },
-        trouble: (error) => log('trouble', { what: error.message }),
+        trouble: (error) => log('trouble', { what: sentenceOf(error) }),
       },
     );
     const companions = await CompanionStore.open(folder, chunks);

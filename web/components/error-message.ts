@@ -5,9 +5,6 @@ import { status } from '../api/status.ts';
 import { common } from '../locales/texts.ts';
 import { errorText } from '../locales/error-text.ts';
 
-/** Errors that the answering computer may only be passing on from another one. */
-const RELAYED = new Set<string>(['UNSUPPORTED', 'SPEAKER_FAILED']);
-
 /** An error whose message is already a sentence in the person's language. */
 export class ExplainedError extends Error {}
 
@@ -15,8 +12,7 @@ export function errorMessage(error: unknown): string {
   if (error instanceof ExplainedError) return error.message;
   if (isNotDownloaded(error)) return common.notDownloadedMore;
   if (error instanceof NeedsUpdateError) return common.needsUpdate(error.computer);
-  if (error instanceof ApiError)
-    return errorText(error, RELAYED.has(error.code) ? undefined : status.peek()?.peer.name);
+  if (error instanceof ApiError) return errorText(error, status.peek()?.peer.name);
   if (error instanceof OwnComputerOfflineError) return common.ownComputerOffline;
   return error instanceof NoResponseError ? common.nobodyAnswered : common.wentWrong;
 }

@@ -3,7 +3,7 @@ import type { ErrorJson } from '../../lib/api/fields.ts';
 import type { ReasonTexts } from '../../lib/error-reasons.ts';
 import type { ByCode } from './en/errors.ts';
 import { language } from './language.ts';
-import { nameComputer } from './name-computer.ts';
+import { sentenceText } from './sentence-text.ts';
 import { errors, loginErrorReasons } from './texts.ts';
 
 /** The server only speaks English, so other languages prefer their own, more general texts. */
@@ -23,12 +23,12 @@ export const addErrorReasons = (texts: Partial<ReasonTexts>): void => void Objec
 export type CodedError = ErrorJson['error'];
 
 /** @param computer the name of the computer that wrote the message, if it is known */
-export function errorText({ code, message, reason, values = {} }: CodedError, computer?: string): string {
+export function errorText({ code, message, parts, reason, values = {} }: CodedError, computer?: string): string {
   // A newer computer may send a reason that this page doesn't know.
   const text = Object.entries(reasonTexts).find(([known]) => known === reason)?.[1];
   if (text !== undefined) return typeof text === 'string' ? text : text(values as never);
   const general = (errors as ByCode)[code] ?? errors.INTERNAL;
-  const named = nameComputer(message, computer ?? 'the computer');
+  const named = parts ? sentenceText(parts, computer ?? 'the computer') : message;
   // A name keeps its own case.
   const detail =
     computer && named.startsWith(computer) ? `${named}.` : `${named.charAt(0).toUpperCase()}${named.slice(1)}.`;

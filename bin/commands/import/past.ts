@@ -6,9 +6,9 @@ import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import type { ProfileOptions } from '../../options/profile.ts';
+import { runHere } from '../../output/advice.ts';
 import { filesText, pastImportsText, undoneText } from '../../output/import.ts';
 import { printable } from '../../output/text.ts';
-import { program } from '../../program.ts';
 
 /** A shorter ID prefix is refused, because it could be a typo, or be meant as a position in the list. */
 const ID_CHARACTERS_MIN = 4;
@@ -26,7 +26,7 @@ export async function undoImport(typed: string, options: ProfileOptions & { read
   const [past, another] = (await pastImports(client, options)).filter(
     ({ id }) => typed.length >= ID_CHARACTERS_MIN && id.startsWith(typed.toLowerCase()),
   );
-  const advice = `to see the IDs, run: ${program} import --list`;
+  const advice = `to see the IDs, ${runHere('import --list')}`;
   if (!past) throw new PeerError('NOT_FOUND', `there is no import with the ID "${printable(typed)}"; ${advice}`);
   if (another) throw new PeerError('BAD_USAGE', `several imports match ${typed}; give the whole ID and --profile`);
   await confirm(`Undo the import of ${filesText(past)} for ${printable(past.profile)}?`, options);

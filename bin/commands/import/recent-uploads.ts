@@ -5,11 +5,11 @@ import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { commandFor } from '../../output/advice.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
 import { print } from '../../output/print.ts';
 import { type Column, lookOf, table } from '../../output/table.ts';
 import { formatAge, plural, printable } from '../../output/text.ts';
-import { program } from '../../program.ts';
 
 interface Options extends DataOptions {
   readonly json?: boolean;
@@ -46,13 +46,17 @@ export async function listUploads(options: Options): Promise<void> {
 
 export async function undo(typed: string, options: Options): Promise<void> {
   if (!/^(?:[\da-f]{8}|[\da-f]{64})$/.test(typed))
-    throw new PeerError('BAD_USAGE', `that is not the ID of an upload; see: ${program} upload --list`);
+    throw new PeerError('BAD_USAGE', `that is not the ID of an upload; see: ${commandFor('upload --list')}`);
 
   const client = await Client.any(dataFolder(options));
   const [upload, other] = (await client.api('GET /api/uploads')).recent.filter(({ id }) => id.endsWith(typed));
-  if (other) throw new PeerError('BAD_USAGE', `several uploads match; use an ID from: ${program} upload --list --json`);
+  if (other)
+    throw new PeerError('BAD_USAGE', `several uploads match; use an ID from: ${commandFor('upload --list --json')}`);
   if (!upload && typed.length === 8)
-    throw new PeerError('NOT_FOUND', `no online computer has a recent upload ${typed}; see: ${program} upload --list`);
+    throw new PeerError(
+      'NOT_FOUND',
+      `no online computer has a recent upload ${typed}; see: ${commandFor('upload --list')}`,
+    );
 
   await confirm(`Move ${upload ? printable(albumsOf(upload)) : 'that upload'} to the trash?`, options);
   const outcome = await undoUpload(client, upload?.id ?? typed);
@@ -67,6 +71,8 @@ export async function undo(typed: string, options: Options): Promise<void> {
     );
 
   if (options.json) return;
-  print(`Moved ${plural(songs, 'song')} to the trash for 30 days. To put them back, see: ${program} restore --deleted`);
+  print(
+    `Moved ${plural(songs, 'song')} to the trash for 30 days. To put them back, see: ${commandFor('restore --deleted')}`,
+  );
   if (skipped > 0) print(`Left ${plural(skipped, 'file')} that changed or moved, or that other songs need.`);
 }

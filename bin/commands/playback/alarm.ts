@@ -8,11 +8,11 @@ import { comparable } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { commandFor } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
-import { program } from '../../program.ts';
 import { findOne } from '../../resolve/albums.ts';
 import { findOnlineDevice } from '../../resolve/device.ts';
 import { findPlaylist } from '../../resolve/playlist.ts';
@@ -98,7 +98,8 @@ export async function list(options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const alarms = await client.api('GET /api/alarms', { query: { profile } });
   if (options.json) return print(JSON.stringify(alarms));
-  if (alarms.length === 0) return print(`${profile} has no alarms. To add one: ${program} alarm add 7:00 --on SPEAKER`);
+  if (alarms.length === 0)
+    return print(`${profile} has no alarms. To add one: ${commandFor('alarm add 7:00 --on SPEAKER')}`);
 
   const columns = Object.entries({ TIME: 0, DAYS: 1, SPEAKER: 1, MUSIC: 1, NEXT: 0, ID: 0 }).map(([name, share]) => ({
     name,
@@ -135,8 +136,8 @@ export async function remove(asked: string | undefined, options: ProfileOptions)
   const [alarm, another] = (await client.api('GET /api/alarms', { query: { profile } })).filter(
     ({ id, time }) => asked === undefined || (asked[3] && (time === asked.padStart(5, '0') || id.startsWith(asked))),
   );
-  if (!alarm) throw new PeerError('NOT_FOUND', `${profile} has no such alarm; see: ${program} alarm list`);
-  if (another) throw usage(`more than one alarm matches; use an ID from: ${program} alarm list`);
+  if (!alarm) throw new PeerError('NOT_FOUND', `${profile} has no such alarm; see: ${commandFor('alarm list')}`);
+  if (another) throw usage(`more than one alarm matches; use an ID from: ${commandFor('alarm list')}`);
 
   const removed = await client.api('POST /api/alarms/remove', { body: { profile, id: alarm.id } });
   tellWritten(options, removed, `Removed the ${alarm.time} alarm`);

@@ -7,8 +7,8 @@ import { formatDuration } from '../../../lib/text/duration-text.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { wholeNumber } from '../../options/whole-number.ts';
+import { runHere } from '../../output/advice.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
-import { program } from '../../program.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
@@ -23,7 +23,7 @@ async function control(request: ControlRequest, { on, ...options }: ControlOptio
 
   if (jumpedFrom) {
     const time = jumpedFrom.positionMs === 0 ? '0:00' : formatDuration(jumpedFrom.positionMs);
-    const wayBack = `. To go back, run: ${program} control seek ${time} --on ${quoted(on?.join(' ') ?? device.name)}`;
+    const wayBack = `. To go back, ${runHere(`control seek ${time} --on ${quoted(on?.join(' ') ?? device.name)}`)}`;
     const line = `Jumped from ${time} in ${jumpedFrom.title}${jumpedFrom.isSameFile ? wayBack : ''}`;
     process.stdout.write(`${printable(line)}\n`);
   }

@@ -3,10 +3,10 @@ import { findDevice, shortDeviceId } from '../../../lib/device-names.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
+import { commandFor, runHere } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
-import { program } from '../../program.ts';
 import { fetchOnlineDevices } from '../../resolve/device.ts';
 import type { DevicesOptions } from './devices.ts';
 
@@ -18,7 +18,7 @@ export async function hide(words: readonly string[], options: DevicesOptions): P
   const client = await Client.any(dataFolder(options));
   const { id, called: name } = findDevice(await fetchOnlineDevices(client), words.join(' '));
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
-  const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortDeviceId(id)}`;
+  const text = `${name} is now hidden. To show it again, ${runHere(`devices unhide ${shortDeviceId(id)}`)}`;
   printResult(options, { id, name, isHidden: true }, printable(text));
 }
 
@@ -29,7 +29,7 @@ export async function unhide(words: readonly string[], options: DevicesOptions):
   const { id, called: name } = findDevice(
     hidden.map(({ id, name }) => ({ id, called: name })),
     asked,
-    `no hidden speaker named '${asked}' is online; see: ${program} devices hidden`,
+    `no hidden speaker named '${printable(asked)}' is online; see: ${commandFor('devices hidden')}`,
   );
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } });
   printResult(options, { id, name, isHidden: false }, printable(`${name} is no longer hidden`));

@@ -9,9 +9,9 @@ import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { Passwords } from '../../options/passwords.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { runHere } from '../../output/advice.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
-import { program } from '../../program.ts';
 
 type Options = ProfileOptions & { readonly url?: string; readonly tokenStdin?: boolean };
 
@@ -84,7 +84,7 @@ export async function status(options: Options): Promise<void> {
       ...skippedLines(link),
     ];
   });
-  if (all.length === 0) lines.push(`${profile} isn't scrobbling. To start, run: ${program} scrobble connect SERVICE`);
+  if (all.length === 0) lines.push(`${profile} isn't scrobbling. To start, ${runHere('scrobble connect SERVICE')}`);
   process.stdout.write(`${options.json ? JSON.stringify(all) : lines.map(printable).join('\n')}\n`);
 }
 

@@ -6,12 +6,12 @@ import { Client } from '../../client.ts';
 import { base64Of } from '../../input-file.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { profileOf } from '../../options/profile.ts';
+import { runHere } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { type DeviceOptions, playStationOn } from '../../player/play-on.ts';
 import { playStation } from '../../player/play-station.ts';
-import { program } from '../../program.ts';
 import { findStation } from '../../resolve/station.ts';
 
 type Options = DataOptions &
@@ -30,7 +30,7 @@ function printStations(stations: readonly Named[], none: string, { json }: Optio
 
 export async function list(options: Options): Promise<void> {
   const stations = await (await connect(options)).api('GET /api/stations');
-  printStations(stations, `No stations yet. To add one, run: ${program} station add NAME URL`, options);
+  printStations(stations, `No stations yet. To add one, ${runHere('station add NAME URL')}`, options);
 }
 
 export async function search(words: readonly string[], options: Options): Promise<void> {

@@ -5,10 +5,10 @@ import { comparable, folded } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { currentName, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { commandFor, runHere } from '../../output/advice.ts';
 import { type Column, lookOf, table } from '../../output/table.ts';
 import { formatAge, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
-import { program } from '../../program.ts';
 import { nameAndId } from '../../resolve/playlist.ts';
 
 /** The start of an id must be this long to name a playlist. */
@@ -34,7 +34,7 @@ export async function list(options: ProfileOptions): Promise<void> {
     shortId(id),
   ]);
   process.stdout.write(
-    `${table(columns, rows, look).join('\n')}\n\nTo restore one, run: ${program} playlist restore NAME\n`,
+    `${table(columns, rows, look).join('\n')}\n\nTo restore one, ${runHere('playlist restore NAME')}\n`,
   );
 }
 
@@ -52,7 +52,7 @@ export async function restore(words: readonly string[], options: ProfileOptions)
   if (!playlist)
     throw new PeerError(
       'NOT_FOUND',
-      printable(`no playlist in the trash is named '${asked}'; see: ${program} playlist list --deleted`),
+      printable(`no playlist in the trash is named '${asked}'; see: ${commandFor('playlist list --deleted')}`),
     );
   const restored = await client.api('POST /api/playlists/:id/restore', { params: { id: playlist.id } });
   tellWritten(options, restored, `Restored ${printable(playlist.owner)}'s playlist ${nameAndId(restored)}`);

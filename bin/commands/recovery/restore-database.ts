@@ -15,8 +15,9 @@ import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { Passwords } from '../../options/passwords.ts';
+import { commandFor, runHere } from '../../output/advice.ts';
 import { printable, quoted } from '../../output/text.ts';
-import { program, useIncludedTools, version } from '../../program.ts';
+import { useIncludedTools, version } from '../../program.ts';
 import { musicFolder } from '../../start/music-folder.ts';
 
 interface Options extends DataOptions {
@@ -53,7 +54,7 @@ async function askForOwner(people: readonly string[], { profile, passwordStdin =
     throw new PeerError(
       'BAD_USAGE',
       `the database is recovered, but nobody can log in yet; choose an owner (${choices}) with: ` +
-        `${program} restore --database --profile NAME --password-stdin`,
+        commandFor('restore --database --profile NAME --password-stdin'),
     );
 
   const passwords = new Passwords({ fromStdin: passwordStdin });
@@ -80,13 +81,13 @@ function* reportLines(result: DatabaseRecoveryJson, { url, owner = '' }: ReportO
   else if (backup === null) yield 'There is no daily backup.';
   else {
     yield "The daily backup wasn't restored, because it may bring back deleted or private things.";
-    yield `If something stays missing, run: ${program} restore --backup ${quoted(backup)}`;
+    yield `If something stays missing, ${runHere(`restore --backup ${quoted(backup)}`)}`;
   }
 
   if (url === undefined) yield 'You can start spotify-peer now.';
   for (const { name, path } of invitations) {
     if (url) yield `Send this link only to ${name}: ${url}${path}`;
-    else yield `Then run: ${program} user invite ${quoted(name)} --as ${quoted(owner)}`;
+    else yield `Then ${runHere(`user invite ${quoted(name)} --as ${quoted(owner)}`)}`;
   }
 }
 

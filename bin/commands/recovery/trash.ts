@@ -6,11 +6,11 @@ import { searchTrash } from '../../../peer/recovery/trash-search.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { commandFor } from '../../output/advice.ts';
 import { deletedSongsText } from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
-import { program } from '../../program.ts';
 
 /** Lists the songs in the trash that match `words`.
  *  @throws PeerError NOT_FOUND if there are words and no song matches them */
@@ -22,7 +22,7 @@ export async function deletedSongs(client: Client, words: readonly string[]): Pr
   if (found.length > 0) return found;
   throw new PeerError(
     'NOT_FOUND',
-    printable(`no song in the trash matches '${words.join(' ')}'; see: ${program} restore --deleted`),
+    printable(`no song in the trash matches '${words.join(' ')}'; see: ${commandFor('restore --deleted')}`),
   );
 }
 

@@ -7,9 +7,9 @@ import type { Client } from '../../client.ts';
 import { confirmHomeFolder } from '../../confirm-home.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
+import { commandFor, runHere } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { printable } from '../../output/text.ts';
-import { program } from '../../program.ts';
 import { accessProblems } from '../../service/access-problems.ts';
 import { type Account, defaultData, findAccount } from '../../service/account.ts';
 import { chooseService, findInstalled } from '../../service/choose.ts';
@@ -60,7 +60,7 @@ export async function install(given: readonly string[], options: InstallOptions)
     for (const warning of warnings) report(`! ${warning}`);
   } catch (error) {
     if (earlier && wasRunning) await startService(earlier).catch(() => undefined);
-    else if (hasStopped) report(`The service wasn't installed. To start spotify-peer again, run: ${program} open`);
+    else if (hasStopped) report(`The service wasn't installed. To start spotify-peer again, ${runHere('open')}`);
     throw error;
   }
 
@@ -75,7 +75,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   );
   if (account.uid === 0)
     report('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
-  report(`To open the web app, run: ${program} open`);
+  report(`To open the web app, ${runHere('open')}`);
 }
 
 /** Asks the running service whether it has the access that it needs. The trial run (`firstStart`) can't show that,
@@ -116,6 +116,6 @@ function conflictWith({ kind, title }: Service, { name }: Account): PeerError {
   const advice =
     kind === 'systemd-system'
       ? 'to change it, run this again with sudo and --system'
-      : `to remove it, run this as ${name}: ${program} service uninstall`;
+      : `to remove it, run this as ${name}: ${commandFor('service uninstall')}`;
   return new PeerError('EXISTS', `the ${title} is already installed; ${advice}`);
 }

@@ -2,8 +2,8 @@
 import { messageOf } from '../../../lib/errors.ts';
 import type { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { commandFor, plainCommand } from '../../output/advice.ts';
 import { quoted } from '../../output/text.ts';
-import { plainProgram, program } from '../../program.ts';
 import { findAccount } from '../../service/account.ts';
 import { findInstalled } from '../../service/choose.ts';
 import { launch, notify, openBrowser } from '../../service/desktop.ts';
@@ -32,7 +32,7 @@ export async function open(options: DataOptions): Promise<void> {
 
 function printHowToStop(data: string, options: DataOptions): void {
   // A service may use another data folder than the one that `stop` would choose.
-  const stop = data === dataFolder(options) ? `${program} stop` : `${plainProgram} stop --data ${quoted(data)}`;
+  const stop = data === dataFolder(options) ? commandFor('stop') : plainCommand(`stop --data ${quoted(data)}`);
   process.stdout.write(`spotify-peer is now running in the background. To stop it, run: ${stop}\n`);
 }
 

@@ -1,8 +1,9 @@
 // `service status`: shows whether spotify-peer starts with the computer, and whether that is working.
 import { existsSync } from 'node:fs';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { runHere } from '../../output/advice.ts';
 import { printable } from '../../output/text.ts';
-import { program } from '../../program.ts';
+import { keepWhole } from '../../output/wrap.ts';
 import { type Account, findAccount } from '../../service/account.ts';
 import { findInstalled } from '../../service/choose.ts';
 import { logFile } from '../../service/log-file.ts';
@@ -17,9 +18,9 @@ export interface StatusOptions extends DataOptions {
 /** Completes a sentence that begins with "It starts". */
 export function startsText(startsAt: StartsAt, { kind }: Service, { name }: Account): string {
   if (startsAt === 'boot') return 'when the computer starts.';
-  if (startsAt === 'never') return `only when you open it. To change that, run: ${program} service install`;
+  if (startsAt === 'never') return `only when you open it. To change that, ${runHere('service install')}`;
   if (kind !== 'systemd-user') return 'when you log in.';
-  return `when you log in. To start it at boot and keep it running after you log out, run: sudo loginctl enable-linger ${name}`;
+  return `when you log in. To start it at boot and keep it running after you log out, run: ${keepWhole(`sudo loginctl enable-linger ${name}`)}`;
 }
 
 /** Without a service, there is still a log once `open` has started a peer. */
@@ -30,7 +31,7 @@ function printNotInstalled({ isCurrent }: Account, options: StatusOptions): void
   if (options.json) return void process.stdout.write(`${JSON.stringify({ installed: false, logs })}\n`);
 
   process.stdout.write(
-    `The service isn't installed. To start spotify-peer with this computer, run: ${program} service install\n`,
+    `The service isn't installed. To start spotify-peer with this computer, ${runHere('service install')}\n`,
   );
   if (logs) process.stdout.write(`Log of background runs: ${printable(logs)}\n`);
 }
@@ -53,7 +54,7 @@ export async function status(options: StatusOptions): Promise<void> {
     return void process.stdout.write(`${JSON.stringify(facts)}\n`);
   }
 
-  const idle = problem === null ? `stopped; to start it, run: ${program} open` : `failed: ${problem}`;
+  const idle = problem === null ? `stopped; to start it, ${runHere('open')}` : `failed: ${problem}`;
   // The reason is given once: in the state, unless the service is still running.
   const never = running ? `never, because ${problem}` : 'never';
   const rows = {

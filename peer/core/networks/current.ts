@@ -1,6 +1,6 @@
 // The network that this machine is in, and its session there. Changes from one to another are made one at a time, each from a network that
 // is whole to one that is; whoever asks for the session meanwhile waits for it to come.
-import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { messageOf, PeerError, sentenceOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -198,5 +198,5 @@ export class CurrentNetwork {
   readonly #trouble =
     (what: string) =>
     (error: unknown): void =>
-      this.#options.log('trouble', { what, why: messageOf(error) });
+      this.#options.log('trouble', { what, why: sentenceOf(error) });
 }

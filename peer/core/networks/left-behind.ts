@@ -1,7 +1,7 @@
 // The copies in the caches of networks that this computer has left. Those that may be the last of their songs stay on
 // disk without being shared, until a person restores them or brings them along.
 import { join } from 'node:path';
-import { messageOf } from '../../../lib/errors.ts';
+import { sentenceOf } from '../../../lib/errors.ts';
 import { type FileId, isId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
 import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
@@ -133,7 +133,7 @@ export class LeftBehind {
         fates.set(other, survey.fates);
         files.push(survey.files);
       } catch (error) {
-        this.#caches.log('trouble', { what: 'cannot check the copies of a previous house', why: messageOf(error) });
+        this.#caches.log('trouble', { what: 'cannot check the copies of a previous house', why: sentenceOf(error) });
       }
     }
 

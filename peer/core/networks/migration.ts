@@ -1,7 +1,7 @@
 // Migrates a network's data on this disk to its current key: the cache, the pins and everything replicated. This
 // happens between two sessions, so that other computers never meet one that seems to have no user data.
 import { join } from 'node:path';
-import { messageOf } from '../../../lib/errors.ts';
+import { messageOf, sentenceOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -97,7 +97,7 @@ export class NetworkMigration {
     };
     this.#queue.run(look).catch((error: unknown) => {
       const what = "cannot copy this computer's data from the house's earlier keys";
-      this.#options.log('trouble', { what, why: messageOf(error) });
+      this.#options.log('trouble', { what, why: sentenceOf(error) });
     });
   }
 

@@ -2,7 +2,7 @@
 import { awakeClock } from '../../../lib/awake.ts';
 import type { Identity } from '../../../lib/crypto/identity.ts';
 import { Keyring } from '../../../lib/crypto/keyring.ts';
-import { messageOf } from '../../../lib/errors.ts';
+import { sentenceOf } from '../../../lib/errors.ts';
 import { type BootId, type PeerId, randomId } from '../../../lib/ids.ts';
 import type { Trouble } from '../../../lib/log.ts';
 import type { Coordinatorship } from '../../../lib/protocol/roles.ts';
@@ -65,7 +65,7 @@ export async function openStores(
 
   const seenDeletions = await SeenDeletions.open(database, {
     clock: awakeClock(clock),
-    onError: (error) => log('trouble', { what: 'cannot save the age of the trash', why: messageOf(error) }),
+    onError: (error) => log('trouble', { what: 'cannot save the age of the trash', why: sentenceOf(error) }),
   });
   afterReplica.add(() => seenDeletions.close());
 
@@ -74,7 +74,7 @@ export async function openStores(
   const stored = await claims.load();
 
   const trouble: Trouble = (what) => (error) => {
-    if (!shutdown.hasBegun) log('trouble', { what, why: messageOf(error) });
+    if (!shutdown.hasBegun) log('trouble', { what, why: sentenceOf(error) });
   };
   const tasks = options.tasks.within(shutdown);
   const stores = { cache, store, replica, claims, seenDeletions, stored, written };

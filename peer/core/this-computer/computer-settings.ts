@@ -1,5 +1,6 @@
 // This computer's name and speaker settings, which can be changed while it is running.
 import { hostname } from 'node:os';
+import { say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { ComputerSettingsJson, ProgramJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
@@ -101,7 +102,7 @@ async function checked({ name, speaker, soundCard }: ComputerChange): Promise<Va
   if (speaker) await findMpv();
   // Only listed outputs are accepted, because an ALSA device name can also write files and run commands.
   if (typeof soundCard === 'string' && !(await soundCards(await findMpv())).some(({ id }) => id === soundCard))
-    throw new PeerError('BAD_USAGE', 'this computer has no such audio output; check that it is plugged in');
+    throw new PeerError('BAD_USAGE', say`${THIS_COMPUTER} has no such audio output; check that it is plugged in`);
   return {
     ...(name !== undefined && { name: typedName(name, { what: 'the name', charactersMax: NAME_CHARACTERS_MAX }) }),
     ...(speaker !== undefined && { speaker }),

@@ -2,7 +2,7 @@
 // the rest of the playback and sharing state that outlives a change of networks.
 import type { Background } from '../../../lib/async/background.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
-import { messageOf } from '../../../lib/errors.ts';
+import { sentenceOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
@@ -520,6 +520,6 @@ export class OwnMusic implements MachineMusic {
   }
 
   #logReadError(error: unknown): void {
-    this.#options.log('trouble', { what: 'the music folders could not be read', why: messageOf(error) });
+    this.#options.log('trouble', { what: 'the music folders could not be read', why: sentenceOf(error) });
   }
 }

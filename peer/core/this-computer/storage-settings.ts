@@ -6,7 +6,7 @@ import type { StorageJson } from '../../../lib/api/copies.ts';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { formatBytes } from '../../../lib/text/bytes-text.ts';
-import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { PeerError, sentenceOf } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
@@ -66,7 +66,7 @@ export class StorageSettings {
   constructor(options: StorageSettingsOptions) {
     this.#options = options;
     const onError = (error: unknown): void =>
-      options.log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) });
+      options.log('trouble', { what: 'cannot switch the folder for copies', why: sentenceOf(error) });
     this.#task = options.tasks.add('folder for copies', { mayHang: true, onError }, () =>
       this.#followDisk().finally(() => this.watch()),
     );

@@ -2,9 +2,9 @@
 // that computer.
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
+import { runHere, say } from '../../../lib/advice.ts';
 import { UPLOADS_KEPT_MAX } from '../../../lib/api/upload-limits.ts';
 import type { ChosenFile, InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
-import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { ID_BYTES, type PeerId } from '../../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -191,10 +191,7 @@ export class MusicUploads {
     const upload = inbox && (await (await this.#receiverOf(inbox.id)).offer(person, files, true));
     if (upload) return upload;
     const why = chosen ? 'that computer is offline or accepts no uploads' : 'no online computer accepts uploads';
-    throw new PeerError(
-      'NO_INBOX',
-      `${why}; to choose a music folder for uploads, run: ${command()} folders inbox DIR`,
-    );
+    throw new PeerError('NO_INBOX', say`${why}; to choose a music folder for uploads, ${runHere('folders inbox DIR')}`);
   }
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {

@@ -6,6 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
+import { commandFor, say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { Audience } from '../../../lib/api/route.ts';
 import { RANKS } from '../../../lib/user-data/ranks.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -25,7 +26,6 @@ import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { ComputerLogin, type ComputerLoginOptions, sameSecret } from './computer-login.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
-import { command } from '../../../lib/system/command.ts';
 
 /** Who sends a request. */
 export type Visitor =
@@ -55,7 +55,7 @@ const BEARER = /^Bearer +(\S+)$/i;
 const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
 const expiredLink = (): PeerError =>
-  new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
+  new PeerError('FORBIDDEN', say`this login link has expired or was already used: run \`${commandFor('login')}\` for a new one`);
 
 export class Access {
   readonly computer: ComputerLogin;
@@ -120,7 +120,7 @@ export class Access {
   ): Promise<Visitor> {
     if (audience === 'machine') {
       if (await this.managesComputer(request)) return this.visitorOf(request);
-      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${command()} login\` on it`, {
+      throw new PeerError('FORBIDDEN', say`only ${THIS_COMPUTER}'s own login can do this: run \`${commandFor('login')}\` on it`, {
         reason: 'needsComputerLogin',
       });
     }
@@ -135,8 +135,8 @@ export class Access {
     throw new PeerError(
       'FORBIDDEN',
       audience === 'owner'
-        ? `log in to manage this computer: run \`${command()} login\` on it`
-        : `this house is private: log in to the web app, or run \`${command()} login\` on this computer`,
+        ? say`log in to manage ${THIS_COMPUTER}: run \`${commandFor('login')}\` on it`
+        : say`this house is private: log in to the web app, or run \`${commandFor('login')}\` on ${THIS_COMPUTER}`,
       { reason: open ? 'needsComputerLogin' : 'needsLogin' },
     );
   }

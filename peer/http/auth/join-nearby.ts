@@ -6,6 +6,7 @@ import { addAbortSignal } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { type Address, formatAddress } from '../../../discovery/address.ts';
+import { type Message, say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { JoinAttemptJson, NetworkJson } from '../../../lib/api/network.ts';
 import { networkFromText, storeOf } from '../../../lib/crypto/network-key.ts';
 import { opaque } from '../../../lib/crypto/opaque.ts';
@@ -28,7 +29,8 @@ const REQUEST_MS: Millis = 20_000;
 const ACCOUNTS_MS: Millis = 30_000;
 const POLL_MS: Millis = 100;
 
-const needsCode = (reason: string): PeerError => new PeerError('UNSUPPORTED', `${reason}; enter the join code instead`);
+const needsCode = (reason: Message): PeerError =>
+  new PeerError('UNSUPPORTED', say`${reason}; enter the join code instead`);
 const NO_RECORD =
   "an owner who hasn't logged in since the house was updated, or since its join code changed, can't be checked";
 
@@ -97,7 +99,8 @@ async function bringOwnData(core: Core, { name, password }: OwnerLogin): Promise
 /** Resolves once the owner can log in here, or the sync is taking long.
  *  @throws PeerError BAD_USAGE, BUSY, FORBIDDEN, NOT_FOUND, UNSUPPORTED */
 export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): Promise<NetworkJson> {
-  if (!core.open) throw new PeerError('BAD_USAGE', 'this computer is already in a private house; use a join code');
+  if (!core.open)
+    throw new PeerError('BAD_USAGE', say`${THIS_COMPUTER} is already in a private house; use a join code`);
 
   const found = (await core.session()).neighbours.nearby.find(peer);
   if (found === undefined || !['here', 'trusted'].includes(core.lans.locate(found.host)))
@@ -114,7 +117,7 @@ export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): P
 
   const { name: house } = await core.network.show();
   const network = code && (await networkFromText(code, { name: house }).catch(() => undefined));
-  if (!network || storeOf(network) !== networkHash) throw needsCode(`${name} did not let this computer in`);
+  if (!network || storeOf(network) !== networkHash) throw needsCode(say`${name} did not let ${THIS_COMPUTER} in`);
 
   const joined = await core.network.join(code);
   const hasAccount = (): Promise<boolean> => core.people(({ accounts }) => accounts.called(owner.name).length > 0);

@@ -1,20 +1,21 @@
 // Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, in a VPN that isn't
 // trusted, or on the internet.
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { commandFor, type Message, say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { RefusalReason } from '../../../lib/api/session.ts';
-import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { OpenResponses } from './open-responses.ts';
 import { isRelayed, localAddressOf } from './origins.ts';
 import { forwardedAddresses } from './proxy.ts';
 
-const MESSAGES: Readonly<Record<RefusalReason, () => string>> = {
+const MESSAGES: Readonly<Record<RefusalReason, () => Message>> = {
   'untrusted-lan': () =>
-    `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} house trust\` on it`,
-  internet: () => `an open house can't be used from the internet; make it private with \`${command()} house close\``,
+    say`${THIS_COMPUTER} doesn't trust the local network that it is on; if this is your home, run \`${commandFor('house trust')}\` on it`,
+  internet: () =>
+    say`an open house can't be used from the internet; make it private with \`${commandFor('house close')}\``,
   tunnel: () =>
-    `this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} house close\``,
+    say`this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${commandFor('house close')}\``,
 };
 
 export class Outsiders {

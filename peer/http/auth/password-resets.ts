@@ -1,7 +1,7 @@
 // Helpers for password resets. Each account has a computer whose own login can reset its password. That right only
 // moves to a successor that someone names, either on the computer that has the right or with an owner's login. So a
 // child's laptop never acquires it by itself.
-import { command } from '../../../lib/system/command.ts';
+import { commandFor, type Message, say } from '../../../lib/advice.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, shortId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
@@ -22,13 +22,11 @@ export async function checkSuccessor(
 }
 
 /** What to do about a forgotten password that this computer can't reset. */
-export function resetAdvice(core: Core, account: Account, everyone: readonly Account[]): string {
+export function resetAdvice(core: Core, account: Account, everyone: readonly Account[]): Message {
   const { computer } = account.resetsOn;
   const owner = everyone.find(({ id, rank }) => rank === 'owner' && id !== account.id);
   const there = `If the password is forgotten, run this on ${core.nameOf(computer) || shortId(computer)}`;
   if (owner) return `${there}, or ask an owner to add: --as '${owner.name}'`;
-  return (
-    `${there}, or change it in a browser where ${account.name} is still logged in. If both are gone, move everything ` +
-    `but the passwords to a new house with: ${command()} house join --bring NEW-JOIN-CODE`
-  );
+  const inBrowser = `or change it in a browser where ${account.name} is still logged in`;
+  return say`${there}, ${inBrowser}. If both are gone, move everything but the passwords to a new house with: ${commandFor('house join --bring NEW-JOIN-CODE')}`;
 }

@@ -1,4 +1,5 @@
 // Controls a device by its name. Its queue is changed as through the queue's own route, with the same permissions.
+import { runHere, say } from '../../../lib/advice.ts';
 import type { ControlRequest, controlRoutes } from '../../../lib/api/control.ts';
 import { findDeviceOrSpeaker, type NamedDevice, withNames } from '../../../lib/device-names.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -7,7 +8,6 @@ import { jumpBetween } from '../../../lib/playback/jumps.ts';
 import { isSpoken } from '../../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { isStationId } from '../../../lib/playback/station-id.ts';
-import { command } from '../../../lib/system/command.ts';
 import { formatDuration } from '../../../lib/text/duration-text.ts';
 import { printable } from '../../../lib/text/printable.ts';
 import type { Core } from '../../core/core.ts';
@@ -49,8 +49,8 @@ async function deviceFor(core: Core, name: string | undefined, queues: readonly 
   const [device, another] = playing.length > 0 ? playing : devices.filter((one) => queueOn(one, queues));
   if (device === undefined) throw new PeerError('NOT_FOUND', `no speaker or web player is playing; ${PLAYER_KEYS}`);
   if (another === undefined) return device;
-  const advice = `choose one with --on (to list them, run: ${command()} devices)`;
-  throw new PeerError('BAD_USAGE', `more than one device is in use; ${advice}`);
+  const advice = say`choose one with --on (to list them, ${runHere('devices')})`;
+  throw new PeerError('BAD_USAGE', say`more than one device is in use; ${advice}`);
 }
 
 /** Why a queue can't do what is asked, if it can't. */

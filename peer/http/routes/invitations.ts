@@ -1,6 +1,6 @@
 // Routes for inviting people, and for accepting an invitation.
+import { runHere, say } from '../../../lib/advice.ts';
 import type { InvitationJson, invitationRoutes } from '../../../lib/api/invitations.ts';
-import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { INVITATION_PAGE } from '../../../lib/text/http-address.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
@@ -25,7 +25,7 @@ const toJson = ({ id, name, rank, days, owner, expiresAt }: Invitation): Invitat
 function ownerOf(visitor: Visitor, people: People): Account {
   if (visitor.kind === 'person' && visitor.account.rank === 'owner') return visitor.account;
   if (people.accounts.all().some(({ rank }) => rank === 'owner')) throw forbidden(visitor, people);
-  throw new PeerError('FORBIDDEN', `this house has no owner yet; run: ${command()} user add NAME --owner`, {
+  throw new PeerError('FORBIDDEN', say`this house has no owner yet; ${runHere('user add NAME --owner')}`, {
     reason: 'noOwner',
   });
 }

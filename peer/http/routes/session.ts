@@ -4,7 +4,7 @@ import { isLanName } from '../../../discovery/lan-name.ts';
 import type { LoginJson, sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers, RouteCall } from '../route.ts';
-import { command, fullCommand } from '../../../lib/system/command.ts';
+import { command, privateCommands } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { ALLOWED_PHONE, EXPIRED_LINK } from '../../../lib/text/http-address.ts';
 import { hostnameOf, isLocalRequest } from '../auth/origins.ts';
@@ -74,14 +74,15 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const session = await core.session().catch(() => undefined); // this route also answers while none can start
     const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
     const user = account ? userOf(account) : null;
+    const forms = privateCommands();
     // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
-    const showsFolder = machine || (isLocalRequest(request) && fullCommand()?.startsWith('~/'));
+    const forVisitor = isLocalRequest(request) && forms?.full.startsWith('~/') ? forms.full : command();
 
     return {
       open: core.open,
       owner,
       user,
-      ...(fullCommand() && { command: showsFolder ? fullCommand() : command() }),
+      ...(forms && { command: machine ? forms.withData : forVisitor }),
       ...(core.isInAppMenu && { appMenu: true }),
       ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
       ...(machine && { machine }),

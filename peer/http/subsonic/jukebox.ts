@@ -46,7 +46,7 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   if (speaker === undefined)
     throw refuse(
       call,
-      `no speaker is available: turn one on in a computer's Settings, or run \`${command()} start --speaker\``,
+      `no speaker is available: turn one on in a computer's Settings, or run \`${command('start --speaker')}\``,
     );
 
   const queue = queues.find((one) => one.devices.includes(speaker.id));

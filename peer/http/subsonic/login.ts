@@ -50,8 +50,8 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer, call: 
 
   await sleep(WRONG_PASSWORD_MS);
   const help = ofNetwork
-    ? `\`${command()} status\` shows the password for music apps`
-    : `each app needs its own, from \`${command()} user app-password NAME LABEL\``;
+    ? `\`${command('status')}\` shows the password for music apps`
+    : `each app needs its own, from \`${command('user app-password NAME LABEL')}\``;
   throw new Refusal(login.name === undefined ? 'badKey' : 'wrongLogin', `wrong password; ${help}`);
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { DatabaseRecoveryJson, RebuildRequest } from '../../../lib/api/backups.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
-import { messageOf } from '../../../lib/errors.ts';
+import { sentenceOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Database } from '../../../storage/database.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
@@ -73,7 +73,7 @@ export class DatabaseRecovery {
       // If the new database is damaged too, only another recovery can help.
       if (health.damage !== undefined) throw error;
       this.#result = { ...this.#result, state: 'done', hasFailed: true };
-      log('trouble', { what: "cannot finish the database's recovery", why: messageOf(error) });
+      log('trouble', { what: "cannot finish the database's recovery", why: sentenceOf(error) });
     }
   }
 

@@ -1,6 +1,7 @@
 // Replaces a damaged database before a peer opens it. The folder `recovery/db` first stands for the request, then
 // holds the new database, and is finally renamed to `db`. Any start therefore resumes an interrupted recovery.
 import { join } from 'node:path';
+import { say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { openDatabase } from '../../../storage/database.ts';
@@ -22,7 +23,7 @@ export const notePath = (data: string): string => join(data, 'db', 'recovery.jso
 export const requestRecovery = (data: string): Promise<void> => makeFolder(join(stagingIn(data), 'db'));
 export const isRecoveryRequested = (data: string): Promise<boolean> => isReachable(join(stagingIn(data), 'db'));
 export const notDamaged = (): PeerError =>
-  new PeerError('BAD_USAGE', "found no damage in this computer's database, so nothing was changed");
+  new PeerError('BAD_USAGE', say`found no damage in ${THIS_COMPUTER}'s database, so nothing was changed`);
 
 export const readNote = (data: string): Promise<RecoveryNote | undefined> =>
   readFile(notePath(data), 'utf8')

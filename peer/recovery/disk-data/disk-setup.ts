@@ -1,8 +1,8 @@
 // Rebuilds a house from a backup disk: privacy and accounts first, then the user data, then the music. In this order,
 // private data is never visible to others, and repeating an interrupted call finishes it.
+import { commandFor, runHere, say } from '../../../lib/advice.ts';
 import type { DiskBackupJson, RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
 import type { RestoreJson } from '../../../lib/api/recovery.ts';
-import { command } from '../../../lib/system/command.ts';
 import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -158,8 +158,7 @@ export class DiskSetup {
     if (mustGoPrivate && (await core.network.close({ newKey: false })).heldBack)
       throw new PeerError(
         'FORBIDDEN',
-        "nothing was restored, because this house's earlier accounts haven't returned; " +
-          `run \`${command()} house close --restore-private\` if you want them, and then restore again`,
+        say`nothing was restored, because this house's earlier accounts haven't returned; run \`${commandFor('house close --restore-private')}\` if you want them, and then restore again`,
         { reason: 'privateDataHeldBack' },
       );
 
@@ -214,7 +213,7 @@ export class DiskSetup {
     if (accounts.all().every(({ id }) => this.#created.has(id))) return;
     throw new PeerError(
       'FORBIDDEN',
-      `people already log in to this house; to add the disk's data to theirs, run: ${command()} restore --from DISK --with-data`,
+      say`people already log in to this house; to add the disk's data to theirs, ${runHere('restore --from DISK --with-data')}`,
       { reason: 'hasAccounts' },
     );
   }

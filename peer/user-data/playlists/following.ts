@@ -1,6 +1,6 @@
 // Makes a playlist's items the same as the entries of its file. Item ids derive from the entries and not from the songs
 // that they match, so computers that read the same file write the same items.
-import { command } from '../../../lib/system/command.ts';
+import { commandFor, say } from '../../../lib/advice.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import {
   contentId,
@@ -220,8 +220,8 @@ export class Following {
 
     const source = this.isFolder(id) ? 'folder' : 'playlist file';
     const problem = `${shownName} follows a ${source}, so songs cannot be added, moved or removed`;
-    const advice = `change that, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
-    throw new PeerError('BAD_USAGE', `${problem}; ${advice}`, { reason: 'followsFile' });
+    const advice = say`change that, or detach it in the web app or with: ${commandFor(`playlist detach ${shortId(id)}`)}`;
+    throw new PeerError('BAD_USAGE', say`${problem}; ${advice}`, { reason: 'followsFile' });
   }
 
   /** Replaces the playlist's songs with those of a file, and keeps them so. */

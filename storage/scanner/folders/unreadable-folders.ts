@@ -1,9 +1,9 @@
 // The folders that can't be read, as people are told of them. What happens to their songs is decided by
 // `KnownFolders.missing` instead.
 import { dirname } from 'node:path';
+import { type Message, runHere, say } from '../../../lib/advice.ts';
 import type { UnreadableCause } from '../../../lib/api/computer.ts';
 import { UNREADABLE_FOLDERS_SHOWN_MAX } from '../../../lib/limits.ts';
-import { command } from '../../../lib/system/command.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { BLOCKED_BY_MACOS, isUnresponsive, MEDIA_BLOCKED_BY_MACOS, type Problem, reasonOf } from './folder.ts';
 import { isWithin } from './is-below.ts';
@@ -30,7 +30,7 @@ export function outermostOf(reasons: ReadonlyMap<string, string>): Problem[] {
 }
 
 /** The warnings for folders that have become unreadable, or are now unreadable for another reason. */
-export function warningsFor(folders: readonly Problem[], before: readonly Problem[]): string[] {
+export function warningsFor(folders: readonly Problem[], before: readonly Problem[]): Message[] {
   const reported = new Map(before.map(({ path, reason }) => [path, reason]));
   const added = folders.filter(({ path, reason }) => reported.get(path) !== reason);
   const lines = added
@@ -39,5 +39,5 @@ export function warningsFor(folders: readonly Problem[], before: readonly Proble
   const more = added.length - lines.length;
   if (more === 0) return lines;
   const rest = more === 1 ? '1 more folder' : `${more.toLocaleString('en')} more folders`;
-  return [...lines, `${rest} can't be read; for details, run: ${command()} status --files`];
+  return [...lines, say`${rest} can't be read; for details, ${runHere('status --files')}`];
 }

@@ -31,9 +31,10 @@ t.test("the computer's own user gets commands that work anywhere, and visitors g
   const { data, env, get, sessionCommand, versionFrom } = await start(t);
   const { command } = await (await Client.local(data)).api('GET /api/session');
   t.equal(versionFrom(command), version);
+  t.match(command, ` --data ${data}`, 'the app shows this command after Stop');
   const refused = [PROGRAM, 'user', 'add', 'Anna', '--owner', '--password-stdin', '--data', data];
   const { stderr } = spawnSync(process.execPath, refused, { env, input: 'a long password\n', encoding: 'utf8' });
-  t.match(stderr, `: ${command} --data ${data} house close`, "the terminal completes a hint in the peer's error");
+  t.match(stderr, `: ${command} house close`, "the terminal completes a hint in the peer's error");
   t.equal(await sessionCommand(), IN_FOLDER);
   t.match(await get('folders'), `\`${IN_FOLDER} login\``);
 });
@@ -44,17 +45,19 @@ t.test('only a browser on this computer gets a path inside the home folder', { s
   t.equal(await sessionCommand({ 'x-forwarded-for': '192.168.1.20' }), IN_FOLDER);
 });
 
-t.test('only advice for this computer repeats --data, and only if that was given', { skip }, async (t) => {
+t.test('only advice for this computer repeats the chosen data folder', { skip }, async (t) => {
   const { data, env, get, sessionCommand } = await start(t);
   const printed = (args: readonly string[], more = {}): string =>
     spawnSync(process.execPath, [PROGRAM, ...args], { env: { ...env, ...more }, cwd: dirname(data), encoding: 'utf8' })
       .stdout;
   t.match(printed(['house', '--data', basename(data)]), ` --data ${realpathSync(data)} house close\n`);
-  t.match(printed(['house'], { SPOTIFY_PEER_DATA: data }), /spotify-peer\.js house close\n/);
+  const [, advised] = /run: (.* house) close\n/.exec(printed(['house'], { SPOTIFY_PEER_DATA: data })) ?? [];
+  t.match(execSync(`${advised}`, { env, encoding: 'utf8' }), ` --data ${data} house close\n`, 'without the variable');
+  const inContainer = { SPOTIFY_PEER_DATA: data, SPOTIFY_PEER_CONTAINER: 'music' };
+  t.match(printed(['house'], inContainer), 'docker exec -it music spotify-peer house close\n');
   t.notMatch(printed(['--data', data, 'help', 'house', 'close']), data);
 
-  const { command } = await (await Client.local(data)).api('GET /api/session');
-  for (const response of [command, await sessionCommand(), await get('folders'), await get('status')])
+  for (const response of [await sessionCommand(), await get('folders'), await get('status')])
     t.notMatch(response, '--data');
 
   const closed = printed(['house', 'close', '--data', data]);

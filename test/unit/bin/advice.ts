@@ -1,12 +1,26 @@
 // Which computer a piece of advice is for, and how it names the program there.
 import t from 'tap';
 import { dataOption } from '../../../bin/invocation.ts';
-import { runOnComputer } from '../../../bin/output/advice.ts';
+import { commandFor, describing, messageText, partsText, runHere, runOnComputer } from '../../../bin/output/advice.ts';
 import { trustedNetworksLines } from '../../../bin/output/exposure.ts';
 import { plainProgram, setAdvisedDataFolder } from '../../../bin/program.ts';
-import { completeAdvice, redirectAdvice, runOn } from '../../../lib/system/command.ts';
+import * as peer from '../../../lib/advice.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { setCommand } from '../../../lib/system/command.ts';
+import { httpErrorOf } from '../../../peer/http/errors.ts';
 
-const HERE = "spotify-peer --data '/srv/$& music'";
+const FOLDER = '/srv/$& music';
+const HERE = `${plainProgram} ${dataOption(FOLDER, process.platform)}`;
+
+t.beforeEach(() => setAdvisedDataFolder(FOLDER));
+
+/** The error that a client receives from a peer that runs as `./spotify-peer`. */
+function received(write: () => peer.Message): { message: string; parts: peer.Part[] } {
+  setCommand('./spotify-peer');
+  const { body } = httpErrorOf(new PeerError('FORBIDDEN', write()));
+  setCommand('spotify-peer');
+  return JSON.parse(JSON.stringify(body.error));
+}
 
 t.test('the data folder is quoted for the shell', async (t) => {
   t.equal(dataOption('/srv/second', 'linux'), '--data /srv/second');
@@ -14,45 +28,43 @@ t.test('the data folder is quoted for the shell', async (t) => {
   t.equal(dataOption('C:\\My Data', 'win32'), '--data "C:\\My Data"');
 });
 
-t.test("a peer's advice is completed once, however the peer was started", async (t) => {
-  const programs = [
-    'spotify-peer',
-    './build/program/spotify-peer.js',
-    'node build/program/spotify-peer.js',
-    '.\\spotify-peer.cmd',
-    'docker exec -it music spotify-peer',
-  ];
-  const texts = ['run: % stop', 'with: % stop', 'run `% stop`', 'use:\n    % stop', 'run this on nas, or with: % stop'];
-  for (const text of texts)
-    for (const program of [...programs, HERE])
-      t.equal(completeAdvice(text.split('%').join(program), HERE), text.split('%').join(HERE));
+t.test("a peer's advice is a whole sentence in the API, and each terminal adapts it", async (t) => {
+  const { message, parts } = received(() => peer.say`${peer.THIS_COMPUTER} is open; ${peer.runHere('house close')}`);
+  t.equal(message, 'this computer is open; run: ./spotify-peer house close');
+  t.equal(partsText(parts), `this computer is open; run: ${HERE} house close`);
+  t.equal(partsText(parts, 'attic'), 'attic is open; run this on attic: ./spotify-peer house close');
 });
 
-t.test('advice for another computer, and sentences about the program, are left alone', async (t) => {
-  for (const text of [
-    runOn('kitchen', 'doctor'),
-    runOn('fun run', 'doctor'),
-    'could not save: spotify-peer is stopping',
-    'choose the folder that contains "spotify-peer backup"',
-  ])
-    t.equal(completeAdvice(text, HERE), text);
+t.test("another computer's advice names it, whatever words lead up to the command", async (t) => {
+  const { parts } = received(() => peer.say`make it private with \`${peer.commandFor('house close')}\``);
+  t.equal(partsText(parts), `make it private with \`${HERE} house close\``);
+  t.equal(partsText(parts, 'attic'), 'make it private with `./spotify-peer house close` (on attic)');
+});
+
+t.test('advice for a third computer, and names that look like advice, are left alone', async (t) => {
+  const title = 'run: spotify-peer stop on this computer';
+  const { message, parts } = received(() => peer.say`no song is called ${title}; ${peer.runOn('kitchen', 'doctor')}`);
+  t.equal(message, `no song is called ${title}; run this on kitchen: ./spotify-peer doctor`);
+  t.equal(partsText(parts), message);
+  t.equal(partsText(parts, 'attic'), message);
 });
 
 t.test('advice about a peer that answered in place of this one is for its computer', async (t) => {
-  const redirected = redirectAdvice(`run: ${HERE} doctor; or with: ./spotify-peer stop`, 'nas', HERE);
-  t.equal(redirected, 'run this on nas: spotify-peer doctor; or with this on nas: ./spotify-peer stop');
-  t.equal(completeAdvice(redirected, HERE), redirected);
+  const texts = (): string[] => [runHere('doctor'), commandFor('doctor'), messageText(peer.runHere('doctor'))];
+  const there = 'run this on nas: spotify-peer doctor';
+  t.strictSame(describing('nas', texts), [there, 'spotify-peer doctor (on nas)', there]);
+  t.strictSame(texts(), [`run: ${HERE} doctor`, `${HERE} doctor`, `run: ${HERE} doctor`]);
 });
 
 t.test('only this computer gets --data', async (t) => {
-  setAdvisedDataFolder('/srv/second');
-  t.teardown(() => setAdvisedDataFolder(undefined));
-  const peer = { id: 'a', name: 'desk' };
+  const desk = { id: 'a', name: 'desk' };
   const namesake = { id: 'b', name: 'desk' };
 
-  const data = dataOption('/srv/second', process.platform);
-  t.equal(runOnComputer(peer, { peer, members: [] }, 'retire'), `run: ${plainProgram} ${data} retire`);
-  t.equal(runOnComputer(namesake, { peer, members: [namesake] }, 'retire'), 'run this on desk: spotify-peer retire');
+  t.equal(runOnComputer(desk, { peer: desk, members: [] }, 'retire'), `run: ${HERE} retire`);
+  t.equal(
+    runOnComputer(namesake, { peer: desk, members: [namesake] }, 'retire'),
+    'run this on desk: spotify-peer retire',
+  );
 });
 
 t.test('the trusted networks are listed, and no others', async (t) => {

@@ -10,21 +10,43 @@ import { advisedCommands, UNKNOWN } from '../../fixtures/advised-commands.ts';
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 const FOLDERS = ['bin', 'peer', 'storage', 'discovery', 'lib', 'web'];
 
-/** Every use of the program's name that is no fixed command, by its file. Anything else must be parsed. */
-const NO_ADVICE: Readonly<Record<string, readonly string[]>> = {
-  'bin/client.ts': ['redirectAdvice(text, this.#remoteName, program)'],
-  'bin/command-groups/service.ts': ['with a log file and restart it after a crash'],
+/** Commands that are only known at run time, by their file. */
+const NOT_FIXED: Readonly<Record<string, readonly string[]>> = {
   'bin/command-groups/shared.ts': [UNKNOWN],
-  'bin/commands/demo.ts': [`--data ${UNKNOWN}`],
-  'bin/commands/start.ts': ['inFolder ?? plainProgram', 'setCommand(inFolder ?? plainProgram, plainProgram)'],
-  'bin/output/advice.ts': [UNKNOWN],
-  'bin/output/wrap.ts': ['plainProgram.replaceAll'],
-  'bin/spotify-peer.ts': ['setCommand(plainProgram)'],
-  'bin/start/heading.ts': ["inFolder ? 'in its spotify-peer folder' : 'on it'"],
   'bin/wrong-usage.ts': [`${UNKNOWN}--help`],
-  'lib/api/session.ts': ['in a terminal on this computer'],
-  'peer/http/routes/session.ts': ['command()', 'fullCommand()'],
+  'lib/advice.ts': [UNKNOWN],
+  'web/locales/sentence-text.ts': [UNKNOWN],
 };
+
+/** The files that may put a command together by themselves. Music apps get nothing but text. */
+const NAME_THE_PROGRAM = [
+  'bin/commands/start.ts',
+  'bin/output/advice.ts',
+  'bin/spotify-peer.ts',
+  'lib/advice.ts',
+  'peer/http/routes/session.ts',
+  'peer/http/subsonic/jukebox.ts',
+  'peer/http/subsonic/login.ts',
+];
+
+/** Where the program's name and a command's name meet in plain text: in files, in the API's reference, and in prose. */
+const WRITTEN_OUT = [
+  'bin/service/systemd-unit.ts: start',
+  'lib/api/demo.ts: demo',
+  'lib/api/status.ts: doctor',
+  'peer/features/imports/readers/records-file.ts: import',
+  'peer/recovery/backup/file.ts: backup',
+  'peer/recovery/disk/houses.ts: backup',
+  'storage/backup-disk/layout.ts: restore',
+  'storage/cache/disk-note.ts: restore',
+  'storage/disks/backup-root.ts: backup',
+  'web/locales/en/restore.ts: backup',
+  'web/locales/en/setup.ts: service',
+  'web/locales/es/restore.ts: backup',
+];
+
+/** The starts of messages that never reach a page as they are. */
+const NEVER_SHOWN = ['peer/transport/stream/unknown-request.ts: this computer', 'storage/database.ts: cannot load'];
 
 const sources = FOLDERS.flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
@@ -32,7 +54,8 @@ const sources = FOLDERS.flatMap((folder) =>
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
 )
   .map((path) => ({ path, source: readFileSync(join(ROOT, path), 'utf8') }))
-  .filter(({ source }) => /spotify-peer |\/(?:program|command|advice)\.ts'/.test(source));
+  .filter(({ source }) => /spotify-peer |this computer|\/(?:program|command|advice)\.ts'/i.test(source));
+const found = sources.map(({ path, source }) => ({ path, ...advisedCommands(path, source) }));
 
 /** The command that the words reach. @throws CommanderError if they are wrong */
 function parse(words: readonly string[]): Command | undefined {
@@ -80,14 +103,13 @@ function faultOf(args: string): string | undefined {
 }
 
 t.test('every advised command parses, and uses the words that help lists', async (t) => {
-  const found = sources.map(({ path, source }) => ({ path, ...advisedCommands(path, source) }));
-  const faults = found.flatMap(({ path, commands, unchecked }) => {
-    const allowed = NO_ADVICE[path] ?? [];
-    for (const use of allowed) t.ok([...commands, ...unchecked].includes(use), `${path} still needs its exception`);
-    return [
-      ...unchecked.map((use) => [use, 'is outside a text']),
-      ...commands.map((args) => [args, faultOf(args)]),
-    ].flatMap(([use = '', fault]) => (fault && !allowed.includes(use) ? [`${path}: ${use}: ${fault}`] : []));
+  const faults = found.flatMap(({ path, commands }) => {
+    const allowed = NOT_FIXED[path] ?? [];
+    for (const args of allowed) t.ok(commands.includes(args), `${path} still needs its exception`);
+    return commands.flatMap((args) => {
+      const fault = !allowed.includes(args) && faultOf(args);
+      return fault ? [`${path}: ${args}: ${fault}`] : [];
+    });
   });
   t.strictSame(faults, []);
 
@@ -97,11 +119,31 @@ t.test('every advised command parses, and uses the words that help lists', async
     t.ok(countIn(folder) >= least, `${countIn(folder)} commands were found in ${folder}`);
 });
 
-t.test("no advice for another computer, and no module's constant, is made from `program`", async (t) => {
-  const pathsWith = (pattern: RegExp): string[] =>
-    sources.filter(({ source }) => pattern.test(source)).map(({ path }) => path);
-  t.strictSame(pathsWith(/\b[Rr]un (?:this )?on [^:\n]*: \$\{program\}/), [], 'use runOn');
-  t.strictSame(pathsWith(/^(?:export )?const \w+ =\s+(?:['"].*\+\s+)*`.*\$\{program\}/m), [], 'use a function');
+t.test('no advice is plain text, which would lack --data and name no computer', async (t) => {
+  const commandNames = ['--data', ...createCommandLine().commands.map((command) => command.name())];
+  const writtenOut = found.flatMap(({ path, wordsAfterName }) =>
+    wordsAfterName.filter((word) => commandNames.includes(word)).map((word) => `${path}: ${word}`),
+  );
+  t.strictSame([...new Set(writtenOut)].sort(), WRITTEN_OUT, 'use runHere, commandFor or runOn');
+
+  const naming = found.filter(({ programNames }) => programNames.length > 0).map(({ path }) => path);
+  t.strictSame(naming.sort(), NAME_THE_PROGRAM, 'use runHere, commandFor or runOn');
+
+  const flattened = found.flatMap(({ path, flattened }) => flattened.map((text) => `${path}: ${text}`));
+  t.strictSame(
+    flattened.filter((text) => !NEVER_SHOWN.some((start) => text.startsWith(start))),
+    [],
+    'use say and THIS_COMPUTER',
+  );
+});
+
+t.test("no module's constant holds a command, because --data isn't known yet", async (t) => {
+  const constant = /^(?:export )?const \w+ =\s+(?:['"].*\+\s+)*(?:`.*\$\{)?(?:commandFor|runHere)\(/m;
+  t.strictSame(
+    sources.filter(({ source }) => constant.test(source)).map(({ path }) => path),
+    [],
+    'use a function',
+  );
 });
 
 t.test('wrong commands are noticed', async (t) => {
@@ -109,15 +151,18 @@ t.test('wrong commands are noticed', async (t) => {
   for (const args of wrong) t.ok(faultOf(args), args);
 });
 
-t.test('commands are found however their text is put together', async (t) => {
+t.test('advice is found however its text is put together', async (t) => {
   const source = `
-    import { program as name } from '../program.ts';
-    import { command, runOn } from '../lib/system/command.ts';
+    import { runHere as run, runOn, say } from '../lib/advice.ts';
+    import { command } from '../lib/system/command.ts';
     const word = isOpen ? 'close' : 'open';
-    print(\`run: \${name} house \${word}; then wait\`, \`with: \${command()} pin \${song}\`, runOn('it', 'doctor'));
-    print('To stop, run: spotify-peer stop', [name, 'status'].join(' '));`;
-  t.strictSame(advisedCommands('example.ts', source), {
-    commands: ['house close', 'house open', `pin ${UNKNOWN}`, 'doctor', 'stop'],
-    unchecked: ["[name, 'status']"],
+    const advice = run(\`house \${word}\`);
+    print(say\`\${advice}, or \${run('pin ' + song)}\`, \`it failed; \${advice}\`, 'or ' + runOn('it', 'doctor'));
+    throw new PeerError('FORBIDDEN', 'this computer is busy; run: spotify-peer stop');`;
+  t.strictSame(advisedCommands('peer/example.ts', source), {
+    commands: ['house close', 'house open', `pin ${UNKNOWN}`, 'doctor'],
+    wordsAfterName: ['stop'],
+    programNames: ['command'],
+    flattened: ['advice', "runOn('it', 'doctor')", 'this computer is busy; run: spotify-peer stop'],
   });
 });

@@ -1,9 +1,9 @@
 // Tests how text and help fit a narrow terminal.
 import t from 'tap';
 import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
+import { commandFor } from '../../../bin/output/advice.ts';
 import { pathOf } from '../../../bin/wrong-usage.ts';
-import { wrap, wrapOutput } from '../../../bin/output/wrap.ts';
-import { program } from '../../../bin/program.ts';
+import { keepWhole, wrap, wrapOutput } from '../../../bin/output/wrap.ts';
 
 t.test('text wraps at spaces, and lines up after its label or bullet', async (t) => {
   t.equal(wrap('one two three four\n\nfive\n', 13), 'one two three\nfour\n\nfive\n');
@@ -16,16 +16,17 @@ t.test('text wraps at spaces, and lines up after its label or bullet', async (t)
 t.test('links and commands are never broken', async (t) => {
   for (const whole of [
     'http://127.0.0.1:7700/login?token=secret',
-    `${program} house close`,
-    "spotify-peer playlist add 'Mr. Blue (live)' 'Anna'\\''s mix; part 2'",
-    'npm install && npm start -- --network-key -',
-    'sudo ufw allow 7700 && sudo ufw allow 17784',
-    'Get-NetFirewallRule | Disable-NetFirewallRule; New-NetFirewallRule -Protocol TCP',
+    commandFor('house close'),
+    commandFor("playlist add 'Mr. Blue (live)' 'Anna'\\''s $& mix; part 2'"),
+    keepWhole('sudo ufw allow 7700'),
+    keepWhole('sudo ufw allow 7700 && sudo ufw allow 17784'),
   ]) {
     t.equal(wrap(`you can do that with: ${whole}`, 24), `you can do that with:\n${whole}`);
     t.equal(wrap(`    ${whole}`, 24), `    ${whole}`);
     t.match(wrap(`  \x1b[2mnext     \x1b[22m${whole}`, 24), whole, 'after a coloured label');
   }
+  keepWhole('spotify-peer network trust');
+  keepWhole('spotify-peer status');
   t.equal(wrap("Run 'spotify-peer network trust'. Then wait.", 20), "Run\n'spotify-peer network trust'.\nThen wait.");
   t.equal(wrap('see: spotify-peer status; then try again', 25), 'see: spotify-peer status;\nthen try again');
 });

@@ -1,10 +1,15 @@
 // The error messages of the web app, in both languages.
 import t from 'tap';
+import { type Message, runHere, runOn, say, THIS_COMPUTER } from '../../../lib/advice.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { httpErrorOf } from '../../../peer/http/errors.ts';
 import { diskProblem, reasonOf } from '../../../storage/disks/disk-error.ts';
 import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
 const setLanguage = (language: string) =>
   Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
+
+const refusal = (message: Message) => httpErrorOf(new PeerError('BAD_USAGE', message)).body.error;
 
 const CASES = [
   {
@@ -28,7 +33,7 @@ const CASES = [
     es: 'Se ha superado el límite. (The limit is 400 songs.)',
   },
   {
-    error: { code: 'BAD_USAGE', message: 'this computer has no such audio output' },
+    error: refusal(say`${THIS_COMPUTER} has no such audio output`),
     en: 'The computer has no such audio output.',
     es: 'Revisa los datos y vuelve a intentarlo. (The computer has no such audio output.)',
   },
@@ -45,7 +50,11 @@ for (const language of ['en', 'es'] as const) {
     t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
     const { errorText } = await translatedWebModule('locales/error-text.ts');
     for (const { error, ...expected } of CASES) t.equal(errorText(error), expected[language]);
-    t.match(errorText({ code: 'BAD_USAGE', message: 'this computer is busy' }, 'iMac $&'), 'iMac $& is busy.');
+    t.match(errorText(refusal(say`${THIS_COMPUTER} is busy`), 'iMac $&'), 'iMac $& is busy.');
+    t.match(
+      errorText(refusal(say`no "this computer"; ${runHere('pin')}, or ${runOn('nas', 'doctor')}`), 'iMac'),
+      'No "this computer"; run this on iMac: spotify-peer pin, or run this on nas: spotify-peer doctor.',
+    );
   });
 }
 

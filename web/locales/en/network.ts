@@ -17,7 +17,7 @@ export const network = {
     `You’ll need to do the same on ${plural(computers, { one: 'your other computer', other: `your ${number(computers)} other computers` })}.`,
   join: 'Join another house',
   joinMore: (computer: string): string => `${computer} will leave this house and share its music with the new one.`,
-  joinLogin: (computer: string): string => `If you can’t log in there, run “${command()} login” on ${computer}.`,
+  joinLogin: (computer: string): string => `If you can’t log in there, run “${command('login')}” on ${computer}.`,
   joinCode: 'Join code',
   joinIt: 'Join',
   badCode: 'That join code isn’t valid. Copy the whole code, exactly as it’s shown.',

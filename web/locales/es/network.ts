@@ -17,7 +17,7 @@ export const network: Texts['network'] = {
     `Tendrás que hacer lo mismo en ${plural(computers, { one: 'tu otro ordenador', other: `tus otros ${common.computers(computers)}` })}.`,
   join: 'Unirse a otra casa',
   joinMore: (computer) => `${computer} saldrá de esta casa y compartirá su música con la nueva.`,
-  joinLogin: (computer) => `Si no puedes iniciar sesión allí, ejecuta «${command()} login» en ${computer}.`,
+  joinLogin: (computer) => `Si no puedes iniciar sesión allí, ejecuta «${command('login')}» en ${computer}.`,
   joinCode: 'Código de acceso',
   joinIt: 'Unirse',
   badCode: 'El código de acceso no es válido. Cópialo entero, tal como aparece.',

@@ -38,7 +38,7 @@ function HowToGetIt(): VNode {
       </p>
       <p>{words.whereToScan(name)}</p>
       <p class="soft">{(appMenu ? words.stepsWithMenu : words.steps)(name)}</p>
-      <code>{command()} login</code>
+      <code>{command('login')}</code>
     </>
   );
 }

@@ -111,7 +111,7 @@ export function Login() {
         <details class="soft small">
           <summary>{words.isYours}</summary>
           <p>
-            {words.useLink} <code>{command()} login</code>
+            {words.useLink} <code>{command('login')}</code>
           </p>
         </details>
       </div>

@@ -10,7 +10,7 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { saveBlob } from '../../components/save.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { thisComputer as words } from '../../locales/later-texts.ts';
-import { nameComputer } from '../../locales/name-computer.ts';
+import { sentenceText } from '../../locales/sentence-text.ts';
 import { access } from '../../locales/texts.ts';
 import { askToTrust } from '../accounts/network-access.tsx';
 import '../../components/forms/forms.css';
@@ -18,7 +18,13 @@ import '../../components/forms/forms.css';
 const save = (report: object): void =>
   saveBlob(new Blob([JSON.stringify(report, null, 2)], { type: 'application/json' }), 'spotify-peer-report.json');
 
-const named = (message: string): string => nameComputer(message, computerName());
+type Finding = Output<'POST /api/diagnostics/network'>['findings'][number];
+
+function named(finding: Finding): Finding {
+  const text = (field: 'cause' | 'evidence' | 'advice'): string =>
+    finding.parts ? sentenceText(finding.parts[field], computerName()) : finding[field];
+  return { id: finding.id, cause: text('cause'), evidence: text('evidence'), advice: text('advice') };
+}
 
 function NetworkCheck(): VNode {
   const [result, setResult] = useState<Output<'POST /api/diagnostics/network'>>();
@@ -28,15 +34,15 @@ function NetworkCheck(): VNode {
     <Sheet title={words.checkNetwork} onClose={closeSheet}>
       <p role="status">{isBusy ? words.checking : result?.findings.length === 0 && words.noFindings}</p>
       {fault}
-      {result?.findings.map(({ id, cause, evidence, advice }) => (
+      {result?.findings.map(named).map(({ id, cause, evidence, advice }) => (
         <div key={id} class="setting-note" role="alert">
-          <b>{words.cause(id, named(cause))}</b>
+          <b>{words.cause(id, cause)}</b>
           {id === 'nobody-answers' && computers.value.length === 1 && <p>{words.normalAlone}</p>}
           {id === 'untrusted-lan' ? (
             <Button onClick={() => askToTrust()}>{access.trust}</Button>
           ) : (
             <p lang="en" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-              {named(`${evidence}\n\n${advice}`)}
+              {`${evidence}\n\n${advice}`}
             </p>
           )}
         </div>

@@ -1,7 +1,7 @@
 // Handles a request to move people's data to another network: turns the names that it gives into the profiles that the
 // move records, and lists the namesakes and the owners of private data for the answer.
+import { type Message, runHere, say, THIS_COMPUTER } from '../../../../lib/advice.ts';
 import type { NamesakeJson } from '../../../../lib/api/network.ts';
-import { command } from '../../../../lib/system/command.ts';
 import { PeerError } from '../../../../lib/errors.ts';
 import { comparable, folded } from '../../../../lib/typed-names.ts';
 import type { Account } from '../../../user-data/accounts/account.ts';
@@ -85,8 +85,8 @@ export async function confirmSame(
   arrival: Arrival | undefined,
   { accounts, profiles }: People,
 ): Promise<SamePerson | undefined> {
-  const refusal = (code: 'BAD_USAGE' | 'FORBIDDEN', why: string): PeerError =>
-    new PeerError(code, `this computer has joined the house, but nothing was copied: ${why}`);
+  const refusal = (code: 'BAD_USAGE' | 'FORBIDDEN', why: Message): PeerError =>
+    new PeerError(code, say`${THIS_COMPUTER} has joined the house, but nothing was copied: ${why}`);
 
   if (arrival === undefined) throw refusal('BAD_USAGE', `${name} is not among the people to copy`);
   const { from, to, isKnown, restored = [] } = arrival;
@@ -109,7 +109,7 @@ export async function confirmSame(
   if (account && !(await hasConsent(account)))
     throw refusal(
       'FORBIDDEN',
-      `the password for ${account.name} in this house is missing or wrong; to try again, run: ${command()} house join --bring`,
+      say`the password for ${account.name} in this house is missing or wrong; to try again, ${runHere('house join --bring')}`,
     );
 
   return { from: from.profile, to: namesake.profile };

@@ -106,6 +106,6 @@ t.test('a folder that may not be read is no failure of watching', async (t) => {
 
 t.test('many folders cause a few warnings, once', async (t) => {
   const folders = Array.from({ length: 2_000 }, (_, i) => ({ path: `/music/${i}`, reason: 'cannot be read' }));
-  t.match(warningsFor(folders, []), { length: 4, 0: '/music/0 cannot be read', 3: '1,997 more folders' });
+  t.match(warningsFor(folders, []).map(String), { length: 4, 0: '/music/0 cannot be read', 3: '1,997 more folders' });
   t.strictSame(warningsFor(folders, folders), []);
 });

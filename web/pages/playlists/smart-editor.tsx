@@ -9,15 +9,15 @@ import { api, ApiError } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import { Button, RoundButton } from '../../components/controls.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { createPlaylist } from '../../state/playlists/edit-playlists.ts';
+import { createPlaylist, renamePlaylist } from '../../state/playlists/edit-playlists.ts';
 import { selectName, Name } from './name.tsx';
-import { rename } from './playlist-menu.ts';
 import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';
 import { inWords } from './rule-words.tsx';
 import {
@@ -57,7 +57,9 @@ export function SmartEditor({ id }: { readonly id?: string }) {
 function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   const rules = useSignal<Rules>((existing?.rules as Rules | undefined) ?? DEFAULT_RULES);
   const { query, route } = useLocation();
-  const name = useSignal(existing?.name ?? (query['name'] || words.newName));
+  const typedName = useSignal<string | undefined>(undefined);
+  const nameNow = (): string => typedName.value ?? existing?.name ?? (query['name'] || words.newName);
+  const { isBusy, attempt, fault } = useAttempt();
   const owner = existing?.owner ?? profile.value;
   const draft = rules.value;
   const result = usePreview(draft, owner);
@@ -76,15 +78,20 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   }, []);
 
   const save = async (): Promise<void> => {
+    const name = nameNow();
     // The new playlist replaces the editor in the history, so that Back skips the editor.
-    if (existing === undefined)
-      return route(`/playlists/${await createPlaylist({ name: name.value, rules: draft })}`, true);
+    if (existing === undefined) return route(`/playlists/${await createPlaylist({ name, rules: draft })}`, true);
 
-    const write = (wanted: object): Promise<unknown> =>
-      api('POST /api/playlists/:id/rules', { params: { id: existing.id }, body: { rules: wanted } });
-    await write(draft);
+    const isRenamed = name !== existing.name;
+    const write = async (wanted: Pick<PlaylistPageJson, 'name' | 'rules'>): Promise<void> => {
+      // The name comes first, so that nothing is saved if it is taken.
+      if (isRenamed) await renamePlaylist(existing.id, wanted.name);
+      const body = { rules: wanted.rules ?? DEFAULT_RULES };
+      await api('POST /api/playlists/:id/rules', { params: { id: existing.id }, body });
+    };
+    await write({ name, rules: draft });
     navigate(backHref);
-    showToast(words.saved(name.value), () => write(existing.rules ?? DEFAULT_RULES));
+    showToast(words.saved(name), () => write(existing));
   };
 
   const completeRules = whole(draft);
@@ -93,20 +100,13 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
       class="smart-editor"
       onSubmit={(event) => {
         event.preventDefault();
-        save().catch(showError);
+        void attempt(save);
       }}
     >
       <div>
         <p class="soft">{words.smart}</p>
         <h1>
-          <Name
-            name={name.value}
-            canEdit
-            onRename={(typed) => {
-              name.value = typed;
-              if (existing) void rename(existing, typed);
-            }}
-          />
+          <Name name={nameNow()} canEdit onRename={(typed) => (typedName.value = typed)} />
         </h1>
         {completeRules && <p class="in-words">{inWords(completeRules, owner === profile.value ? null : owner)}</p>}
         <JointChoice joint={joint} label={words.fit} onChange={(wanted) => regroup({ [wanted]: rulesIn(draft) })} />
@@ -128,8 +128,9 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
           </Button>
         </div>
         <LimitAndOrder rules={draft} onChange={change} />
+        {fault}
         <div class="line editor-foot">
-          <Button type="submit" class="main">
+          <Button type="submit" class="main" aria-disabled={isBusy}>
             {words.save}
           </Button>
           <a class="button" href={backHref}>
@@ -140,7 +141,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
           </span>
         </div>
       </div>
-      <Preview preview={result.value?.preview} rules={completeRules} name={name.value} href={backHref} owner={owner} />
+      <Preview preview={result.value?.preview} rules={completeRules} name={nameNow()} href={backHref} owner={owner} />
       <GenreNames />
     </form>
   );

@@ -5,6 +5,7 @@ import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isFromDownloads } from '../../api/offline.ts';
 import { errorMessage } from '../../components/error-message.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
@@ -70,6 +71,7 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
 
 function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
+  const { isBusy, attempt, fault } = useAttempt();
   const ids = songs.map(({ id }) => id);
   const { value: listed, error } = usePlaylists({ song: ids.length === 1 ? ids[0] : undefined });
 
@@ -88,13 +90,16 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     .filter((one) => name !== '' || !isHidden(one))
     .filter((one) => canEditSongs(one) && containsWords(one.name, name))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
-  const isTaken = found.some((one) => isMine(one) && plain(one.name) === plain(name));
+  const namesakes = found.filter((one) => plain(one.name) === plain(name));
+  const isTaken = namesakes.some(isMine);
 
-  const add = async (playlist: Pick<PlaylistJson, 'id' | 'name'>): Promise<void> => {
+  const add = (playlist: Pick<PlaylistJson, 'id' | 'name'>): void => {
     closeSheet();
-    await addChosen(playlist, songs);
+    addChosen(playlist, songs).catch(showError);
   };
-  const make = async (): Promise<void> => add({ id: await createEmptyPlaylist(name), name });
+  const make = (): void => void attempt(async () => add({ id: await createEmptyPlaylist(name), name }));
+  // The new playlist may be listed before its creation returns, just where a second tap lands.
+  const choose = (playlist: PlaylistJson): void => (isBusy ? undefined : add(playlist));
 
   const groups = [
     { title: words.yours, some: found.filter(isMine) },
@@ -102,9 +107,9 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   ];
   const enter = (event: Event): void => {
     event.preventDefault();
-    const [first] = groups.flatMap(({ some }) => some);
-    if (name === '' || (!canCreate && first === undefined)) return;
-    (first === undefined ? make() : add(first)).catch(showError);
+    const named = namesakes.find(isMine) ?? namesakes[0];
+    if (named) choose(named);
+    else if (name !== '' && canCreate) make();
   };
 
   return (
@@ -129,18 +134,19 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
               <h3>{title}</h3>
               <ul>
                 {some.map((playlist) => (
-                  <Choice key={playlist.id} playlist={playlist} onChoose={() => void add(playlist).catch(showError)} />
+                  <Choice key={playlist.id} playlist={playlist} onChoose={() => choose(playlist)} />
                 ))}
               </ul>
             </section>
           ),
       )}
       {name !== '' && !isTaken && canCreate && (
-        <button type="button" class="choice" onClick={() => void make().catch(showError)}>
+        <button type="button" class="choice" aria-disabled={isBusy} onClick={make}>
           <Icon name="plus" />
           <b class="cut">{words.makeNamed(name)}</b>
         </button>
       )}
+      {fault}
       {found.length === 0 && !canCreate && <ComputerNotice />}
       {canCreate && all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
       {!isOffline && all === undefined && error !== undefined && <p role="alert">{errorMessage(error)}</p>}

@@ -20,6 +20,7 @@ import '../../widgets/playlists/states.css';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
+import { DeletedPlaylists } from '../../widgets/playlists/deleted-playlists.tsx';
 import { Folder } from '../../widgets/playlists/folder.tsx';
 import { useDownloadedFilter } from '../../widgets/library/filters.ts';
 import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
@@ -129,6 +130,7 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
           <Tiles playlists={hidden} />
         </Folder>
       )}
+      {filter === '' && !isDownloadedOnly && <DeletedPlaylists isFolded />}
     </section>
   );
 }

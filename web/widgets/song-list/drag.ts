@@ -15,6 +15,8 @@ import './drag.css';
 const START_PIXELS = 6;
 /** The list scrolls by itself while the pointer is this close to the top of the screen, or to the player. */
 const EDGE_PIXELS = 70;
+/** A drop this far beyond the first or last row still counts for that row. */
+const OVERSHOOT_PIXELS = 100;
 const SCROLL_PIXELS = 14;
 const FRAME_MS = 16;
 
@@ -36,18 +38,32 @@ export async function addToPlaylist(id: string, songs: readonly SongJson[]): Pro
   await addChosen(playlist, songs);
 }
 
+/** The first row if the pointer is just above it, or the last if it is just below. */
+function overshotRow(x: number, y: number, grid: HTMLElement): HTMLElement | undefined {
+  const rows = [...grid.querySelectorAll<HTMLElement>('[data-index]')];
+  const first = rows[0]?.getBoundingClientRect();
+  const last = rows.at(-1)?.getBoundingClientRect();
+  if (!first || !last || x < first.left || x > first.right) return undefined;
+
+  if (y < first.top && y > first.top - OVERSHOOT_PIXELS) return rows[0];
+  return y >= last.bottom && y < last.bottom + OVERSHOOT_PIXELS ? rows.at(-1) : undefined;
+}
+
 function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target | undefined {
   const under = document.elementFromPoint(x, y);
-  const row = under?.closest<HTMLElement>('[data-index]');
-  if (row && grid.contains(row)) {
+  const element = under?.closest<HTMLElement>('.side a, .queue-panel');
+  if (!element || element.contains(grid)) {
+    const hovered = under?.closest<HTMLElement>('[data-index]');
+    const row = hovered && grid.contains(hovered) ? hovered : overshotRow(x, y, grid);
+    if (!row) return undefined;
+
     const { top, height } = row.getBoundingClientRect();
     const isAfter = y > top + height / 2;
     const gap = Number(row.dataset['index']) + Number(isAfter);
     return onGap && { element: row, look: isAfter ? 'after' : 'before', drop: () => onGap(gap) };
   }
 
-  const element = under?.closest<HTMLElement>('.side a, .queue-panel');
-  if (!element || element.contains(grid) || songs.length === 0) return undefined;
+  if (songs.length === 0) return undefined;
 
   const into = (drop: Target['drop']): Target => ({ element, look: 'into', drop });
   const href = element.getAttribute('href');

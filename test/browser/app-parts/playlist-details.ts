@@ -63,10 +63,13 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
     t.equal(download.suggestedFilename(), 'Windlass Club - Gust.flac');
     t.ok(original.equals(await readFile(await download.path())), message);
   };
-  await page.goto(`${hall.httpUrl}/playlists/${id}`);
+  const empty = await ask('playlists', { profile: 'Nora', name: 'Diary', visibility: 'private' });
+  await page.goto(`${hall.httpUrl}/playlists/${empty.id}`);
   await page.locator('[name=name]').fill('Nora');
   await page.locator('[type=password]').fill(PASSWORD);
   await page.keyboard.press('Enter');
+  await t.resolves(page.getByText('Only you can add songs to it.').waitFor(), 'her empty playlist speaks to her');
+  await page.goto(`${hall.httpUrl}/playlists/${id}`);
   await rows(['Tail', 'Gust', 'String']);
 
   const before = await stored();

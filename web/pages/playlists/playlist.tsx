@@ -63,6 +63,13 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const playlist = usePlaylist(id);
   const about = playlist.about.value;
   const error = playlist.error.value;
+
+  // A playlist that was restored from the trash has a new address.
+  const { route } = useLocation();
+  useEffect(() => {
+    if (about && about.id !== id) route(`/playlists/${about.id}`, true);
+  }, [about?.id]);
+
   if (error !== undefined && (about === undefined || isNotFound(error))) return <NoPlaylist error={error} />;
   if (about === undefined) return <Waiting />;
 
@@ -196,12 +203,14 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
   );
 }
 
+function whoCanAdd({ visibility = 'collaborative', owner }: PlaylistJson): string {
+  if (visibility === 'collaborative') return words.emptyMore;
+  return owner === profile.value ? words.emptyYours : words.emptyRestricted;
+}
+
 const Empty = ({ about }: { readonly about: PlaylistJson }) =>
   about.rules === undefined ? (
-    <EmptyState
-      title={words.empty}
-      text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
-    >
+    <EmptyState title={words.empty} text={whoCanAdd(about)}>
       {canEditSongs(about) && (
         <Button
           icon="search"

@@ -34,6 +34,10 @@ export function* exposureProblems(network: Exposure, members: readonly Named[] =
   else if (waiting.length > 0) yield { kind: 'not-joined', joining, names: waiting.map(({ name }) => name) };
 }
 
+/** Whether a computer only seems offline because either it or this one has gone private, and the other has not. */
+export const isAcrossPrivacy = ({ network: { privateNearby = [], joining = [] } }: StatusJson, id: string): boolean =>
+  [...privateNearby, ...joining.filter(({ state }) => state === 'open')].some(({ peer }) => peer === id);
+
 export function* networkProblems(status: StatusJson): Iterable<Detected> {
   const { network, members, offline = [], unreachable = [], replication } = status;
   const known = (id: string): Named | undefined => [...members, ...offline].find((one) => one.id === id);

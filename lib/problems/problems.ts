@@ -3,7 +3,7 @@ import type { RestoreDisksJson } from '../api/restore-offers.ts';
 import type { StatusJson } from '../api/status.ts';
 import { backupProblems } from './backups.ts';
 import { type Detected, KINDS, type Named, named, type Problem } from './kinds.ts';
-import { networkProblems } from './network.ts';
+import { isAcrossPrivacy, networkProblems } from './network.ts';
 
 /** Facts that the status doesn't include. A caller leaves out whatever its user may not see. */
 export interface Extras {
@@ -76,10 +76,13 @@ function* fileProblems({ peer, members, catalog, copies, copyOnly, verification 
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
 }
 
-function* offlineSongs({ copies, members, offline = [], unreachable = [] }: StatusJson): Iterable<Detected> {
+function* offlineSongs(status: StatusJson): Iterable<Detected> {
+  const { copies, members, offline = [], unreachable = [] } = status;
   if (!copies?.missing) return;
   const absent = [...offline, ...members.filter(({ state }) => state === 'dead' || state === 'left')];
   for (const { id, only } of copies.machines ?? []) {
+    // Switching that computer on wouldn't help, and the problem that asks to join it says what would.
+    if (isAcrossPrivacy(status, id)) continue;
     const computer = absent.find((one) => one.id === id);
     const isUnreachable = unreachable.some((one) => one.id === id);
     if (computer && only > 0) yield { kind: 'offline-songs', computer, songs: only, isUnreachable };

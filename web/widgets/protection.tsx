@@ -4,9 +4,12 @@ import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { named } from '../../lib/problems/kinds.ts';
 import { moment } from '../locales/format.ts';
 import { copies, house } from '../locales/later-texts.ts';
+import { isInOtherHouse } from '../state/computer-state.ts';
 
 export const reliesOn = (computer: ProtectionJson['offline'][number]): string =>
-  house.reliesOn(named(computer).name, moment(computer.seenAtMs));
+  isInOtherHouse(computer)
+    ? house.reliesOnApart(named(computer).name)
+    : house.reliesOn(named(computer).name, moment(computer.seenAtMs));
 
 export function ProtectedSongs({ protection }: { readonly protection: ProtectionJson }): VNode | null {
   const words = copies.protection;

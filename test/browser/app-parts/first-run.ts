@@ -225,3 +225,29 @@ appTest('once there are songs, the first page has the name and Play on a small s
     await addDevice.click();
   }
 });
+
+appTest(
+  'a computer that follows its house into privacy is told of nothing offline or left behind',
+  async (t, watch) => {
+    const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });
+    const folders = await home(t);
+    const attic = await settledPeer(t, folders, { name: 'attic', http });
+    await new Listener(attic.httpUrl, folders).act('playlists', { name: 'Kites' });
+    await settled(kitchen, attic);
+    const page = await watch.visit(`${attic.httpUrl}/house`, { name: 'Nora', loginLink: attic.loginLink() });
+    const { code } = await kitchen.core.network.close({ newKey: false });
+    await page.getByText('Online, in a private house').waitFor();
+    t.notMatch(await page.locator('main').innerText(), /offline|switch kitchen on/i);
+
+    await page.goto(`${attic.httpUrl}/house/this-computer#network`);
+    await button(page, 'Join another house').click();
+    await page.getByRole('textbox', { name: 'Join code' }).fill(code ?? '');
+    await button(page, 'Join').click();
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await page
+      .locator('#network')
+      .getByText(code ?? '')
+      .waitFor();
+    await page.getByText('still in the previous house').waitFor({ state: 'detached' });
+  },
+);

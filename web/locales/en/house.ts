@@ -39,6 +39,7 @@ export const house = {
     `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
   reliesOn: (name: string, since: Moment): string =>
     `This includes ${name}, which has been offline since ${since.text}.`,
+  reliesOnApart: (name: string): string => `This includes ${name}, which is in another house for now.`,
   trash: 'Trash',
   leftOut: (songs: number): string => `${common.songs(songs)} no longer shared`,
   uploads: 'Add music',
@@ -51,6 +52,8 @@ export const house = {
   computers: 'Your computers',
   offSince: (time: string): string => `Offline since ${time}`,
   off: 'Offline',
+  inPrivateHouse: 'Online, in a private house',
+  inOpenHouse: 'Online, in an open house',
   remote: 'In another location',
   unreachable: 'Unreachable',
   quiet: 'Idle',

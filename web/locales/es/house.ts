@@ -31,6 +31,7 @@ export const house: Texts['house'] = {
   someSafe: (safe, songs) =>
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
   reliesOn: (name, since) => `Esto incluye ${name}, que está sin conexión desde ${withArticle(since)}.`,
+  reliesOnApart: (name) => `Esto incluye a ${name}, que por ahora está en otra casa.`,
   trash: 'Papelera',
   leftOut: (songs) => `${common.songs(songs)} que ya no se ${plural(songs, { one: 'comparte', other: 'comparten' })}`,
   uploads: 'Añadir música',
@@ -43,6 +44,8 @@ export const house: Texts['house'] = {
   computers: 'Tus ordenadores',
   offSince: (time) => `Sin conexión (${time})`,
   off: 'Sin conexión',
+  inPrivateHouse: 'Conectado, en una casa privada',
+  inOpenHouse: 'Conectado, en una casa abierta',
   remote: 'En otra ubicación',
   unreachable: 'Inaccesible',
   quiet: 'Inactivo',

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
+import { isInOtherHouse } from '../../state/computer-state.ts';
 import { type HouseComputer, houseComputers, wires } from '../../state/house-computers.ts';
 import { api } from '../../api/client.ts';
 import { refreshStatus, status } from '../../api/status.ts';
@@ -29,7 +30,7 @@ function recheck(): void {
 
 function Presence({ all }: { readonly all: readonly HouseComputer[] }): VNode {
   const on = all.filter(({ isOnline }) => isOnline).length;
-  const unreachable = all.filter(({ isOnline, isUnreachable }) => !isOnline && isUnreachable).length;
+  const unreachable = all.filter((one) => !one.isOnline && (one.isUnreachable || isInOtherHouse(one))).length;
   const people = [...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person)))];
   return (
     <div class="house-presence">

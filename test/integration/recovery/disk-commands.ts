@@ -44,7 +44,7 @@ t.test('--folder adds a disk while full copy is on, and moves the cache with --n
   const { laptop, disk } = await withDisk(t, ['Heron']);
   const blue = join(dirname(disk), 'BLUE');
   const cache = join(dirname(disk), 'cache');
-  t.equal((await laptop.run('storage', '--folder', blue)).stderr, '');
+  t.equal((await laptop.run('storage', '--folder', blue, '--yes')).stderr, '');
   await settled(laptop);
   for (const command of ['storage', 'status', 'safe']) {
     const { stdout } = await laptop.run(command);

@@ -54,6 +54,10 @@ appTest('a one-file M4B lists its chapters, and follows playback through them', 
   await action(page, 'Continue').waitFor();
   t.strictSame(await faultsOf(page), []);
 
+  // A long press opens the same menu as on any other song.
+  await row(page, 'Yonder Hill').dispatchEvent('pointerdown', { pointerType: 'touch' });
+  await page.getByRole('menuitem', { name: 'Add to playlist' }).press('Escape');
+
   await go(page, '/');
   await page.locator('.go-on', { hasText: 'Dome' }).getByText('1 min left').waitFor();
   await go(page, '/search?q=wren');

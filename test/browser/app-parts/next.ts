@@ -18,9 +18,9 @@ const ALBUMS: readonly MadeAlbum[] = [
 appTest('a radio goes on and learns, and mixes say what they were made from', async (t, watch) => {
   const page = await watch.open();
   const peer = await machineWith(t, ALBUMS, { name: 'cellar' });
-  const rows = page.locator('.radio-song');
-  const current = page.locator('.radio-song[aria-current]');
-  const titles = (): Promise<string[]> => rows.locator('b').allTextContents();
+  const rows = page.locator('.radio-songs .song');
+  const current = page.locator('.radio-songs .song[aria-current]');
+  const titles = (): Promise<string[]> => rows.locator('.song-title').allTextContents();
   const next = (): Promise<void> => page.keyboard.press('Shift+ArrowRight');
 
   await watch.visit(`${peer.httpUrl}/songs`, { name: 'Dora', page });
@@ -29,6 +29,8 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await current.getByText('Your starting point').waitFor();
   await shows(page, 'Hum 3');
   const { value: first } = await until('songs wait', SOON_MS, titles, ({ length }) => length > 4);
+  await current.getByRole('button', { name: 'More options for Hum 3' }).click();
+  await page.getByRole('menuitem', { name: 'Add to playlist' }).press('Escape');
   await next();
   await shows(page, first[1] as string);
   t.match(await current.locator('.why').textContent(), /\S/, 'each song says why it is there');
@@ -39,7 +41,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
     .getByText('Skipped, so')
     .waitFor();
   for (let at = 2; at <= first.length; at += 1) {
-    await current.locator('+ .radio-song').waitFor();
+    await current.locator('+ .song').waitFor();
     await next();
   }
   const { value: later } = await until('more songs wait', SOON_MS, titles, ({ length }) => length > 7);
@@ -51,7 +53,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
   const queues = () => peer.core.remote.queues();
   await until('the radio is paused', SOON_MS, queues, ([queue]) => queue?.place.playing === false);
-  const paused = await current.locator('b').textContent();
+  const paused = await current.locator('.song-title').textContent();
   const notice = page.getByRole('status').getByText('New for you today');
   /** Opens the page again as if the last visit was long ago. */
   const comeBack = async (noticesOff: readonly string[]): Promise<void> => {
@@ -66,8 +68,8 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   t.equal(await notice.count(), 0, 'no notice of new mixes, if it is switched off');
   await comeBack([]);
   await notice.waitFor();
-  await current.locator('+ .radio-song').waitFor();
-  t.equal(await current.locator('b').textContent(), paused, 'the radio is there after a reload');
+  await current.locator('+ .song').waitFor();
+  t.equal(await current.locator('.song-title').textContent(), paused, 'the radio is there after a reload');
 
   await page.getByRole('link', { name: 'Home', exact: true }).click();
   await page.locator('.arched-tile').first().click();

@@ -69,18 +69,18 @@ export const OCCASIONAL: Rows = {
   'the songs of a radio': {
     route: '/radio/:id',
     async atHome({ screen }) {
-      const current = '.radio-song[aria-current]';
-      const next = '.radio-song[aria-current] + li';
+      const current = '.radio-songs .song[aria-current]';
+      const next = `${current} + .song`;
       await screen.tap('main .actions button', 'Play');
       // The computer chooses the first song too.
       const first = await screen.until('the current song of the radio', async () => {
         const heard = await screen.driver.heard();
-        return (await screen.has(`${current} .radio-play b`, heard)) ? heard : '';
+        return (await screen.has(`${current} .song-title`, heard)) ? heard : '';
       });
       await screen.pause();
-      await screen.tap(`${current} .radio-play`);
+      await screen.tap(`${current} .song-play`);
       await screen.hears(first);
-      const title = await screen.tap(`${next} .radio-play`);
+      const title = await screen.tap(`${next} .song-title`);
       await screen.hears(title);
       await screen.pause();
       await plays(screen, 'main .actions button', 'Play', title);

@@ -38,7 +38,6 @@ export const radio = {
   near: 'Similar',
   far: 'Varied',
   howFar: (name: string): string => `How much to vary from ${name}`,
-  moreLike: (title: string): string => `More like ${title}`,
   less: (title: string): string => `Less like ${title}`,
   lessLike: (title: string): string => `You’ll hear fewer songs like ${title}`,
   learns: 'More songs are added as you listen. Skipping a song fine-tunes the radio.',

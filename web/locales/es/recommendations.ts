@@ -34,7 +34,6 @@ export const radio: Texts['radio'] = {
   near: 'Parecida',
   far: 'Variada',
   howFar: (name) => `Cuánta variedad respecto a ${name}`,
-  moreLike: (title) => `Más como ${title}`,
   less: (title) => `Menos como ${title}`,
   lessLike: (title) => `Sonarán menos canciones como ${title}`,
   learns: 'Se añaden canciones a medida que escuchas. Si saltas una, la radio se adapta.',

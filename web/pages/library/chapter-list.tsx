@@ -7,6 +7,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LongList } from '../../components/lists/long-list.tsx';
+import { afterLongPress } from '../../components/long-press.ts';
 import { openMenu } from '../../components/menu.tsx';
 import { titleOf } from '../../components/names.ts';
 import { calendarDay } from '../../locales/format.ts';
@@ -70,9 +71,17 @@ function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
   const icon = isCurrent ? (isLoaded && isPlaying.value ? 'pause' : 'play') : isFinished ? 'check' : undefined;
   // The menu of a book in one file is the one at the top of the page.
   const standsForFile = isWholeFile || (isFirstInFile && list.tracks.length > 1);
+  const showMenu = (event: MouseEvent): void => openFileMenu(event, song, list);
 
   return (
-    <div key={number} role="listitem" class={`chapter ${isFinished ? 'finished' : ''}`} aria-current={isCurrent}>
+    <div
+      key={number}
+      role="listitem"
+      class={`chapter ${isFinished ? 'finished' : ''}`}
+      aria-current={isCurrent}
+      onContextMenu={showMenu}
+      onPointerDown={(event) => event.pointerType === 'touch' && afterLongPress(() => showMenu(event))}
+    >
       {/* The second click of a double-click would pause again. */}
       <button type="button" onClick={({ detail: clicks }) => clicks < 2 && play(chapter, list)}>
         <span class="number soft small">{icon ? <Icon name={icon} /> : number}</span>
@@ -83,12 +92,7 @@ function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
         {detailOf(chapter, list.progress)}
       </button>
       {standsForFile && (
-        <IconButton
-          icon="more"
-          label={songMenu.moreAbout(titleOf(song))}
-          aria-haspopup="menu"
-          onClick={(event) => openFileMenu(event, song, list)}
-        />
+        <IconButton icon="more" label={songMenu.moreAbout(titleOf(song))} aria-haspopup="menu" onClick={showMenu} />
       )}
     </div>
   );

@@ -122,11 +122,9 @@ function hasOwnUse(target: EventTarget | null, key: string): boolean {
   return key.startsWith('Arrow') && target.matches('input');
 }
 
-const SONGS = '.song[tabindex], .radio-play';
-
 /** The first song that is fully on the screen. The down arrow moves the focus there. */
 const firstSong = (): HTMLElement | undefined =>
-  [...document.querySelectorAll<HTMLElement>(`main :is(${SONGS})`)].find((song) => {
+  [...document.querySelectorAll<HTMLElement>('main .song[tabindex]')].find((song) => {
     const { top, bottom } = song.getBoundingClientRect();
     return top >= 0 && bottom < innerHeight;
   });

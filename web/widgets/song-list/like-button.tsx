@@ -7,15 +7,16 @@ interface LoveButtonProps {
   readonly kind: Likable;
   readonly id: string;
   readonly label: string;
+  readonly onSaved?: (() => void) | undefined;
 }
 
-export const LikeButton = ({ kind, id, label }: LoveButtonProps) =>
+export const LikeButton = ({ kind, id, label, onSaved }: LoveButtonProps) =>
   isGuest.value ? null : (
     <IconButton
       icon="heart"
       class="love"
       label={label}
       aria-pressed={isLiked(id)}
-      onClick={() => void toggleLike(kind, id)}
+      onClick={() => void toggleLike(kind, id).then(onSaved)}
     />
   );

@@ -31,6 +31,8 @@ export interface List<T> {
   /** Null if the library no longer has the song. */
   songOf(item: T): SongJson | null;
   onPlay(item: T, index: number): void;
+  /** Called once a row's heart has liked or unliked its song. */
+  readonly onLike?: () => void;
   /** Carries out the moves one after the other. Without it, the order is fixed. */
   readonly onMove?: ((moves: readonly Move<T>[]) => void) | undefined;
   readonly remove?:

@@ -120,7 +120,9 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
       {list.columns?.(item)}
       <span role="gridcell" class="line">
         {list.more?.(item)}
-        {song && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.like(title)} />}
+        {song && !song.isStation && (
+          <LikeButton kind="songs" id={recordingOf(song)} label={words.like(title)} onSaved={list.onLike} />
+        )}
       </span>
       <span role="gridcell" class="song-time number soft small">
         {durationMs > 0 ? clock(durationMs / 1000) : ''}

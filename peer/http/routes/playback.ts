@@ -4,6 +4,7 @@ import type { DeviceJson, playbackRoutes, QueueSourceJson, QueueUpdate } from '.
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
+import { currentPage } from '../../library/current-page.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
 import { folderOf } from '../../playback/edit-queue.ts';
 import { checkDevicesCanPlay } from '../../playback/offline-speaker.ts';
@@ -34,11 +35,13 @@ async function queueNamed(caller: Caller, { person, id }: QueueName): Promise<Ho
   return queue;
 }
 
-/** A queue doesn't store the name of its folder. It has no source while that is hidden or gone. */
-async function withFolderName(core: Core, source: QueueSourceJson): Promise<QueueSourceJson> {
+/** A queue's album or artist may have been renamed. Its folder's name isn't stored, and it has no source while that
+ *  is hidden or gone. */
+async function currentSource(core: Core, source: QueueSourceJson): Promise<QueueSourceJson> {
+  const { catalog, folderTree } = await core.session();
   const id = folderOf(source);
-  if (id === undefined) return source;
-  const folder = (await (await core.session()).folderTree.view()).find(id);
+  if (id === undefined) return currentPage(source, await catalog.soFar());
+  const folder = (await folderTree.view()).find(id);
   return folder ? { ...source, name: folder.name } : { ...source, name: '', href: '' };
 }
 
@@ -132,7 +135,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues/:person/:id/entries': async (call) => {
     const queue = await queueNamed(call, call.params);
     const page = await queuePageJson(call.core, queue, { ...call.query, viewer: await viewerOf(call) });
-    return { ...page, source: await withFolderName(call.core, page.source) };
+    return { ...page, source: await currentSource(call.core, page.source) };
   },
 
   'POST /api/queues/:person/:id': (call) => written(changeQueue(call, call.params, call.body)),

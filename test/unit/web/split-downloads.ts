@@ -1,4 +1,4 @@
-// A downloaded album that the library splits keeps all its songs on the phone.
+// A downloaded album that the library splits or renames keeps all its songs on the phone.
 import t from 'tap';
 import { webPage } from '../../fixtures/parts/web-page.ts';
 
@@ -29,4 +29,11 @@ t.test('each half becomes a download, but an album that was added later does not
     ],
   );
   t.same(await web.currentLists(lists[1], { songs: [] }), [lists[1]]);
+});
+
+t.test('a renamed album moves to its new address, with its new name', async (t) => {
+  const web = await openPage(t, () => Response.json(PAGES['second']));
+  const lists = await web.currentLists({ href: '/albums/misspelt', name: 'Lvie', songs: [] }, { songs: [] });
+  t.match(lists, [{ href: '/albums/second', name: 'Live' }]);
+  t.equal(lists.length, 1);
 });

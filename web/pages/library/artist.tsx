@@ -166,7 +166,7 @@ export function Artist() {
   if (page === undefined) return <Waiting />;
 
   const { artist, albums, appearsOn } = page;
-  const source = { name: artist.name, href: `/artists/${id}` };
+  const source = { name: artist.name, href: `/artists/${artist.id}` };
 
   // An author's page lists only the books, whose own pages play them.
   const all = tracks?.songs ?? [];

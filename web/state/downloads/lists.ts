@@ -89,7 +89,8 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
     : songs;
 
   return {
-    href: download.href,
+    // A renamed album has a new id, and the library leads the former one to it.
+    href: first.about.album ? `/albums/${first.about.album.id}` : download.href,
     ...first.about,
     ...(awaited.length > 0 && { awaited: awaited.flatMap(({ song }) => song?.id ?? []) }),
     songs: allowed.filter((song) => song !== null),
@@ -101,10 +102,10 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
  *  to the library after the download's last refresh. */
 export async function currentLists(download: Download, hidden: HiddenJson): Promise<Download[]> {
   const first = await pageOf(download, 0);
-  const [openedId, ...otherIds] = first.splitInto ?? [];
+  const [, ...otherIds] = first.splitInto ?? [];
   // A playlist that was restored from the trash has a new address.
   const href = first.about.playlist ? `/playlists/${first.about.playlist.id}` : download.href;
-  if (!openedId) return [await currentList({ ...download, href }, hidden, first)];
+  if (otherIds.length === 0) return [await currentList({ ...download, href }, hidden, first)];
 
   const storedIds = new Set(download.songs.map(({ id }) => id));
   const wasInDownload = ({ songs, album }: Download): boolean =>
@@ -115,7 +116,7 @@ export async function currentLists(download: Download, hidden: HiddenJson): Prom
 
   const moved = new Set(others.flatMap(({ songs }) => songs.map(({ id }) => id)));
   const songs = download.songs.filter((song) => !isAmong(song, moved));
-  return [await currentList({ ...download, href: `/albums/${openedId}`, songs }, hidden, first), ...others];
+  return [await currentList({ ...download, songs }, hidden, first), ...others];
 }
 
 /** Stores the listener's likes, playlists and settings. Where an optional request fails, the stored answer stays.

@@ -93,6 +93,8 @@ export class QueueSync {
       void [changes.playing.value, reconnections.value, profile.value, deviceList.value];
       // A paused queue follows its owner's place.
       void [changes.ownBookmarks.value, changes.ownFinished.value];
+      // An edit may rename the queue's album or artist.
+      void changes.corrections.value;
       if (!hasAccess.value) return;
       if (this.#updates.isEmpty) this.#refresh();
       else void this.#updates.send();

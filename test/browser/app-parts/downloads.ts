@@ -4,7 +4,7 @@ import { PASSWORD } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { machineWith, WINDOW } from './house.ts';
+import { COVER, machineWith, WINDOW } from './house.ts';
 import { makePrivate } from './login.ts';
 import { chooseInPersonMenu, heardTo, PHONE, REFUSED, shows, UNREACHABLE } from './visitor.ts';
 
@@ -135,8 +135,14 @@ appTest('the download of a deleted playlist is marked, and stays until it is rem
   const post = (path: string, data = {}) =>
     page.request.post(`${peer.httpUrl}/api/${path}`, { data: { profile: 'Anna', ...data } });
   const { id } = await (await post('playlists', { name: 'Trip', songs: [(await songsOf(peer))[0]!.id] })).json();
+  await post(`playlists/${id}/cover`, {
+    profile: undefined,
+    cover: Buffer.concat([COVER, Buffer.of(0)]).toString('base64'),
+  });
+  const { cover } = await (await page.request.get(`${peer.httpUrl}/api/playlists/${id}`)).json();
   await watch.visit(`${peer.httpUrl}/playlists/${id}`, { name: 'Anna', page });
   await download(page);
+  await page.locator(`.downloads img[src*="${cover}"]`).waitFor();
   watch.expect(/status of 404/);
   await post(`playlists/${id}/delete`);
   await sees(page, 'No longer in your library');
@@ -145,4 +151,32 @@ appTest('the download of a deleted playlist is marked, and stays until it is rem
   await sees(page, 'Download removed');
   await sees(page, /^0 MB on this device/);
   t.equal(await page.getByRole('button', { name: 'Undo' }).count(), 0);
+});
+
+appTest('a download follows a rename, and frees its paused song', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const songs = await songsOf(peer);
+  const album = `${peer.httpUrl}/albums/${songs[0]!.albumId}`;
+  const page = await watch.visit(album, { name: 'Anna', device: PHONE });
+  const data = { profile: 'Anna', songs: songs.map(({ id }) => id) };
+  const rename = (name: string) =>
+    page.request.post(`${peer.httpUrl}/api/corrections`, { data: { ...data, album: name } });
+  const names = () => page.locator('.downloads li h2').allInnerTexts();
+  await download(page);
+  await sees(page, 'Downloaded · 3 songs');
+  await press(page, 'Play');
+  await heardTo(page, 1);
+  await rename('Pantry');
+  t.strictSame(...(await eventually(names, ['Pantry'])));
+  await page.locator('.downloads').getByRole('button', { name: 'Pause' }).click();
+
+  await page.goto(album);
+  await page
+    .locator('.actions')
+    .getByRole('link', { name: /^Downloaded/ })
+    .click();
+  await press(page, 'Remove download of Pantry');
+  await sees(page, /^0 MB on this device/);
+  await page.locator('.player').getByRole('button', { name: 'Play', exact: true }).click();
+  await heardTo(page, 3);
 });

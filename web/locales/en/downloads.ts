@@ -4,6 +4,7 @@ import { number } from './intl.ts';
 export const downloads = {
   download: 'Download to this device',
   progress: (done: number, total: number) => `${number(done)} of ${number(total)} downloaded`,
+  partly: (percent: string) => `${percent} downloaded`,
   failed: (count: number) => `${number(count)} unavailable right now`,
   gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
   filter: 'Filter downloads',

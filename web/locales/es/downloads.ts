@@ -4,6 +4,7 @@ import { number } from './intl.ts';
 export const downloads: typeof english.downloads = {
   download: 'Descargar en este dispositivo',
   progress: (done, total) => `${number(done)} de ${number(total)} descargadas`,
+  partly: (percent) => `${percent} descargado`,
   failed: (count) => `No disponibles ahora: ${number(count)}`,
   gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
   filter: 'Filtrar descargas',

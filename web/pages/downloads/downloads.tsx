@@ -34,7 +34,7 @@ function lengthOfBook({ songs }: Download): string {
 }
 
 function Row({ list, active }: { readonly list: Download; readonly active: Downloader }): VNode {
-  const { done, failed, total } = progressOf(list);
+  const { done, failed, total, share, text } = progressOf(list);
   const source = { href: list.href, name: list.name };
   const isOneBook = list.href.startsWith('/albums/') && isBook(list.songs);
   const playing = { isInRow: true, source, disabled: done === 0 };
@@ -57,7 +57,7 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
   };
   return (
     <li>
-      <Cover id={list.songs.find(({ cover }) => cover)?.cover} name={list.name} />
+      <Cover id={list.playlist?.cover ?? list.songs.find(({ cover }) => cover)?.cover} name={list.name} />
       <div>
         <h2>
           <a class="cut" href={list.href} dir="auto">
@@ -65,11 +65,11 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
           </a>
         </h2>
         <p class="soft">
-          {done === total ? `${downloadedLabel()} · ${size}` : words.progress(done, total)}
+          {done === total ? `${downloadedLabel()} · ${size}` : text}
           {failed > 0 && ` · ${words.failed(failed)}`}
         </p>
         {list.isGone && <p>{words.gone}</p>}
-        {done < total && <progress aria-label={list.name} value={done} max={total} />}
+        {done < total && <progress aria-label={list.name} value={share} />}
         <div class="line wrap actions">
           {isOneBook ? <PlayButton {...playing} play={() => play(false)} /> : <PlayButtons {...playing} play={play} />}
           {done < total && (failed > 0 || active.isFull.value) && (

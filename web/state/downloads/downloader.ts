@@ -1,6 +1,7 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
 // Every tab reads the store, but only the player's tab downloads. #advance decides what to do next.
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
@@ -12,10 +13,12 @@ import { type Download, isReadable, type StoredAudio } from '../../storage/downl
 import { isConnectionLost, isQuotaError } from '../../storage/reopening.ts';
 import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
+import { playsHere } from '../player/shared-queue.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { storeMissingChapters } from './chapters.ts';
 import { withStoredTracks } from './cue-tracks.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
+import { withChanges } from './library/playlists.ts';
 import { currentList, currentLists, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
@@ -67,6 +70,8 @@ export class Downloader {
   readonly failed = new Map<string, number>();
   /** Incremented when `audio` or `failed` changes. */
   readonly version = this.audio.version;
+  /** How much has arrived of each song that is being fetched, from 0 to 0.99. */
+  readonly arriving = signal<Readonly<Record<string, number>>>({});
   readonly isFull = signal(false);
   /** Whether the browser's storage fails even after it was reopened. */
   readonly isBroken = signal(false);
@@ -124,8 +129,20 @@ export class Downloader {
   }
 
   async remove(href: string): Promise<void> {
-    await this.owner.store.delete('list', [href]);
+    const { store } = this.owner;
+    const songs = this.#songsOf((this.lists.peek() ?? []).filter((list) => list.href === href));
+    await store.delete('list', [href]);
     await this.#listsChanged();
+
+    // The queue's songs are usually kept, but a book may stay paused in the player for months.
+    if (!isPlaying.peek() || !playsHere.peek()) {
+      const listed = new Set(this.#songsOf(this.lists.peek()).map(({ id }) => id));
+      const ids = songs.map(({ id }) => id).filter((id) => !listed.has(id));
+      await store.delete('audio', ids);
+      batch(() => ids.forEach((id) => this.audio.delete(id)));
+      this.#tabs.postMessage('');
+    }
+
     if (isPlayerTab.peek()) await this.#deleteUnwanted();
     this.retry();
   }
@@ -257,13 +274,18 @@ export class Downloader {
     return () => clearTimeout(timer);
   }
 
+  /** The songs that these lists need, including those that were added offline. */
+  #songsOf(lists: readonly Download[] = []): SongJson[] {
+    const additions = this.owner.outbox.playlistChanges().filter(({ kind }) => kind === 'addition');
+    return lists.flatMap((list) => [...withChanges(list, additions).songs, ...(list.incoming ?? [])]);
+  }
+
   /** The songs to store: those of the downloaded lists, and those coming up in the queue. */
   #wanted(): Map<string, Wanted> {
     const chosen = downloadQuality.peek();
     const kbpsMax = chosen === 'original' ? undefined : BITRATES[chosen];
     const wanted = new Map(songsAhead().map((one) => [one.song.id, one]));
-    for (const { songs, incoming = [] } of this.lists.peek() ?? [])
-      for (const song of [...songs, ...incoming]) wanted.set(song.id, { song, kbpsMax, isAhead: false });
+    for (const song of this.#songsOf(this.lists.peek())) wanted.set(song.id, { song, kbpsMax, isAhead: false });
     return wanted;
   }
 
@@ -308,9 +330,13 @@ export class Downloader {
     const { id } = wanted.song;
     const cancel = new AbortController();
     this.#transfers.set(id, cancel);
+    const onProgress = (share: number): void => {
+      const rounded = Math.min(99, Math.floor(100 * share)) / 100;
+      if (rounded !== this.arriving.peek()[id]) this.arriving.value = { ...this.arriving.peek(), [id]: rounded };
+    };
 
     try {
-      this.audio.set(id, await storeSong(wanted, this.owner.store, cancel));
+      this.audio.set(id, await storeSong(wanted, this.owner.store, { cancel, onProgress }));
       this.failed.delete(id);
       if (!wanted.isAhead) this.#lyricsDueAt = 0;
       if (this.lists.peek()?.some(({ incoming }) => incoming?.some((song) => song.id === id))) this.invalidate();
@@ -323,6 +349,8 @@ export class Downloader {
     }
 
     this.#transfers.delete(id);
+    const { [id]: _, ...others } = this.arriving.peek();
+    this.arriving.value = others;
     this.version.value += 1;
     this.#advance();
   }

@@ -21,7 +21,13 @@ export interface Wanted {
   readonly isAhead: boolean;
 }
 
-async function readAll(response: Response, cancel: AbortController): Promise<Blob> {
+export interface Transfer {
+  readonly cancel: AbortController;
+  /** @param share of the song that has arrived. It is an estimate, and may exceed 1, if the song is being transcoded. */
+  readonly onProgress: (share: number) => void;
+}
+
+async function readAll(response: Response, expectedBytes: number, { cancel, onProgress }: Transfer): Promise<Blob> {
   const reader = (response.body as ReadableStream<Uint8Array<ArrayBuffer>>).getReader();
   const pieces: Blob[] = [];
   const parts: BlobPart[] = [];
@@ -31,11 +37,12 @@ async function readAll(response: Response, cancel: AbortController): Promise<Blo
     if (!value) break;
     parts.push(value);
     if ((bytes += value.length) > PIECE_BYTES * (pieces.length + 1)) pieces.push(new Blob(parts.splice(0)));
+    onProgress(bytes / expectedBytes);
   }
   return new Blob([...pieces, ...parts], { type: response.headers.get('content-type') ?? '' });
 }
 
-async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredAudio> {
+async function audioOf(wanted: Wanted, transfer: Transfer): Promise<StoredAudio> {
   const { song, kbpsMax = Infinity, isAhead } = wanted;
   const kbps =
     isUnsupported(song) || Math.round(song.bitrate / 1_000) > kbpsMax ? Math.min(kbpsMax, BITRATES.high) : undefined;
@@ -47,15 +54,17 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
     // This header marks a download, so that the computer transcodes for listeners first.
     const headers = { accept: 'application/octet-stream' };
     // Songs in the HTTP cache would push out the launcher, the page that opens the app offline.
-    const response = await fetchAudio(path, { headers, signal: cancel.signal, cache: 'no-store' });
+    const response = await fetchAudio(path, { headers, signal: transfer.cancel.signal, cache: 'no-store' });
     if (!response.ok) throw await readApiError(response);
-    const blob = await readAll(response, cancel);
-    if (blob.size < Number(response.headers.get('content-length') ?? 1)) throw new Error('the download broke off');
+    const length = response.headers.get('content-length');
+    const estimate = kbps ? (kbps * song.durationMs) / 8 : song.sizeBytes;
+    const blob = await readAll(response, Number(length ?? estimate), transfer);
+    if (blob.size < Number(length ?? 1)) throw new Error('the download broke off');
     return { blob, etag: response.headers.get('etag'), kbps, isAhead };
   } catch (error) {
     // If the song can't be transcoded, the original will do, as long as this browser can play it.
     if (error instanceof ApiError && kbps && !isUnsupported(song))
-      return audioOf({ ...wanted, kbpsMax: undefined }, cancel);
+      return audioOf({ ...wanted, kbpsMax: undefined }, transfer);
     throw error;
   }
 }
@@ -89,9 +98,10 @@ async function storeExtras(song: SongJson, store: DownloadStore, signal: AbortSi
 }
 
 /** @returns the audio as it was read back from the store */
-export async function storeSong(wanted: Wanted, store: DownloadStore, cancel: AbortController): Promise<StoredAudio> {
+export async function storeSong(wanted: Wanted, store: DownloadStore, transfer: Transfer): Promise<StoredAudio> {
   const { song } = wanted;
-  const [audio] = await Promise.all([audioOf(wanted, cancel), storeExtras(song, store, cancel.signal)]);
+  const { cancel } = transfer;
+  const [audio] = await Promise.all([audioOf(wanted, transfer), storeExtras(song, store, cancel.signal)]);
   cancel.signal.throwIfAborted();
   await store.set('audio', song.id, audio);
   const stored = await store.audio(song.id);

@@ -23,15 +23,11 @@ export function DownloadButton({ source }: { readonly source: Source }): VNode |
         {...needsComputer(() => void active.add(source).catch(showError))}
       />
     );
-  const { done, total } = progressOf(list);
-  const label = done === total ? downloadedLabel() : words.progress(done, total);
+  const { done, total, share, text } = progressOf(list);
+  const label = done === total ? downloadedLabel() : text;
   return (
     <a class="icon-button small" href="/downloads" aria-label={label} title={label}>
-      {done === total ? (
-        <Icon name={canOpenOffline.value ? 'check' : 'warn'} />
-      ) : (
-        `${Math.floor((100 * done) / total)}%`
-      )}
+      {done === total ? <Icon name={canOpenOffline.value ? 'check' : 'warn'} /> : `${Math.floor(100 * share)}%`}
     </a>
   );
 }

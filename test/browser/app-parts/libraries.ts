@@ -74,6 +74,14 @@ appTest('a library is one choice away, and the choice follows removals and limit
     t.equal(await choiceOn(page).count(), 0);
   }
 
+  // A page whose music is in another library says so.
+  watch.expect(/status of 404/);
+  const { genres } = await (await page.request.get(`${peer.httpUrl}/api/search?groups=true&q=rock`)).json();
+  for (const path of [`/genres/${genres[0].id}`, `/composers/co-${'0'.repeat(32)}`, '/decades/1970']) {
+    await page.goto(peer.httpUrl + path);
+    await page.getByText('Choose another library to look there.').waitFor();
+  }
+
   const guest = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Gast', password: PASSWORD });
   t.strictSame(...(await albumsOn(guest, ROCK)));
   await page.locator('.side-house').click();
@@ -92,6 +100,17 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await setKids(null);
   t.strictSame(...(await albumsOn(page, ['Basalt', 'Ducklings', 'Granite'])));
   t.equal(await choiceOn(page).count(), 0);
+  await page.goto(`${peer.httpUrl}/decades/1930`);
+  await page.getByRole('heading', { name: 'No albums from this decade' }).waitFor();
+  await page.goto(`${peer.httpUrl}/artists`);
+  await page.locator('main .tile').first().waitFor();
+  t.notMatch(await page.locator('main').innerText(), /\d album/, 'a tile calls no single or EP an album');
+
+  await page.goto(`${peer.httpUrl}/songs?q=granite`);
+  t.strictSame(...(await albumsOn(page, ['Granite'])));
+  await page.locator('.shelves').getByRole('link', { name: 'Albums' }).click();
+  await page.locator('.shelves').getByRole('link', { name: 'Songs' }).click();
+  await page.locator('main .song', { hasText: 'Basalt' }).first().waitFor();
 });
 
 appTest('House names a restored library until the notice is dismissed', async (t, watch) => {

@@ -17,6 +17,7 @@ import { inLibrary } from '../../api/chosen-library.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { PagedSongList } from '../../widgets/song-list/paged-song-list.tsx';
 import { useChoice } from './choice.ts';
+import { notInLibrary } from './not-in-library.ts';
 
 export function Composers(): VNode {
   const [{ q }, choose] = useChoice();
@@ -60,7 +61,7 @@ export function Composer(): VNode {
   const { value, error } = useQuery('GET /api/composers/:id', input).value;
   if (error && (!value || isNotFound(error))) {
     const texts = { title: words.composerGone, text: artistPage.goneMore, others: words.composers };
-    return <NotFound error={error} href="/composers" {...texts} />;
+    return <NotFound error={error} href="/composers" {...texts} {...notInLibrary(input.query)} />;
   }
   if (!value) return <div aria-busy="true" />;
 

@@ -4,12 +4,14 @@ import { useRoute } from 'preact-iso';
 import { isDecade } from '../../../lib/music/browsing.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
-import { genrePages as words, lists } from '../../locales/later-texts.ts';
+import { browse, genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { inAllLibraries, useAllLibraries } from '../../state/library/all-libraries.ts';
 import { shuffleAlbums, useDecadeAlbums } from '../../state/library/decades.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withYear } from './albums.tsx';
+import { notInLibrary } from './not-in-library.ts';
+import { inLibrary } from '../../api/chosen-library.ts';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 
 export function Decade(): VNode {
@@ -17,7 +19,16 @@ export function Decade(): VNode {
   const decade = [Number(year)].find(isDecade);
   const coversAll = useAllLibraries();
   const { value: albums, error } = useDecadeAlbums(decade, coversAll);
-  if (!decade || albums?.length === 0) return <EmptyList title={lists.noAlbums} text={lists.noAlbumsMore} />;
+  if (!decade || albums?.length === 0) {
+    const text = notInLibrary(coversAll ? {} : inLibrary({}))?.text ?? browse.emptyDecadeMore;
+    return (
+      <EmptyList isPage title={browse.emptyDecade} text={text}>
+        <a class="button" href="/decades">
+          {browse.decades}
+        </a>
+      </EmptyList>
+    );
+  }
   if (!albums) return error ? <LoadError error={error} /> : <div aria-busy="true" />;
 
   const href = `/decades/${decade}`;

@@ -15,7 +15,7 @@ import { withQuery } from '../../components/navigate.ts';
 import { inAllLibraries, useAllLibraries } from '../../state/library/all-libraries.ts';
 import { shuffleAlbums } from '../../state/library/decades.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
-import { NotFound } from '../../components/empty-state.tsx';
+import { EmptyState, NotFound } from '../../components/empty-state.tsx';
 import { inRandomOrder, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words, search } from '../../locales/later-texts.ts';
@@ -26,6 +26,7 @@ import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './genre.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { notInLibrary } from './not-in-library.ts';
 
 /** The most albums that one answer holds. */
 const ALL = 10_000;
@@ -160,6 +161,17 @@ export function Genre() {
   if (page === undefined) return <Waiting />;
 
   const { genre, albums, total } = page;
+  const elsewhere = genre.songs === 0 && notInLibrary(scope);
+  if (elsewhere) {
+    return (
+      <EmptyState isPage {...elsewhere}>
+        <a class="button" href="/genres">
+          {words.allGenres}
+        </a>
+      </EmptyState>
+    );
+  }
+
   const decades = [...new Set(albums.map(({ year }) => decadeOf(year)))].filter(Boolean).sort((a, b) => a - b);
   const decade = decades.find((one) => String(one) === query['decade']);
   const shown = decade ? albums.filter(({ year }) => decadeOf(year) === decade) : albums;

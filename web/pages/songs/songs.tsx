@@ -1,6 +1,6 @@
 // The table of all songs.
 import { useSignalEffect } from '@preact/signals';
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
@@ -217,9 +217,10 @@ export function Songs() {
     if (listsDownloads && only.value === 'unplayed') only.value = null;
     isDownloadedOnly.value = isFiltered;
   }, [isFiltered, listsDownloads]);
-  useEffect(() => {
+  useLayoutEffect(() => {
+    // A search's words must not stay behind as the filter of the library's own list.
+    if (query['q'] !== undefined || isSearch.peek()) filter.value = query['q'] ?? '';
     isSearch.value = query['q'] !== undefined;
-    if (query['q'] !== undefined) filter.value = query['q'];
   }, [query['q']]);
   useSignalEffect(() => {
     // Reading these signals makes the list reload when one of them changes.

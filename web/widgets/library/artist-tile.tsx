@@ -21,11 +21,12 @@ export const ArtistPicture = ({ artist, pixels }: ArtistProps & { readonly pixel
   </span>
 );
 
+/** It counts songs, because `artist.albums` includes singles and EPs. Various Artists has no songs of its own. */
 export const ArtistTile = ({ artist }: ArtistProps): VNode => (
   <Tile
     href={`/artists/${artist.id}`}
     name={artist.name}
-    detail={artist.albums > 0 ? common.albums(artist.albums) : common.songs(artist.songs)}
+    detail={artist.songs > 0 ? common.songs(artist.songs) : common.albums(artist.albums)}
     cover={coverOf(artist)}
     isPerson={hasArch(artist)}
   />

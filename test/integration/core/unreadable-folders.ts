@@ -25,7 +25,7 @@ await t.test('folders that were never readable are reported everywhere, and hold
   const { peer, api, events, run } = await computer(t, 'hall', folders);
   const reason = 'A cannot be read (permission denied)';
 
-  const warnings = events.filter(({ event }) => event === 'trouble').map(({ what }) => what);
+  const warnings = events.filter(({ event }) => event === 'trouble').map(({ what }) => String(what));
   t.match(warnings, { length: 4, 0: reason, 3: "2 more folders can't be read" });
   const scanned = events.find(({ event }) => event === 'scanned') as unknown as ScanFacts;
   t.match(describeScan(scanned), /^0 songs shared; 5 folders can't be read \(/);

@@ -70,8 +70,12 @@ appTest('browsing the library', async (t, watch) => {
 
   await t.test('a random order stays after an album and a reload, until it is drawn again', async (t) => {
     const firstAlbums = async () => (await texts(page, '.tile h3')).slice(0, 8);
+    // After a reload, the page shows its cached list while it asks for the same order again.
+    const seeds = new Set<string | null>([null]);
+    const seedOf = (response: { url(): string }) => new URL(response.url()).searchParams.get('seed');
     const draw = async (act: () => Promise<void>): Promise<string[]> => {
-      const [response] = await Promise.all([page.waitForResponse(/order=random/), act()]);
+      const [response] = await Promise.all([page.waitForResponse((each) => !seeds.has(seedOf(each))), act()]);
+      seeds.add(seedOf(response));
       const names = (await response.json()).albums.slice(0, 8).map(({ name }: { name: string }) => name);
       await titlesBecome(firstAlbums, names);
       return names;

@@ -89,8 +89,8 @@ for (const locale of ['en', 'es'])
     const paths = `/ /albums /albums/${song.albumId} /artists /artists/${song.artists[0].id} /songs /songs/${song.id}
       /stations /downloads /search /search?q=s /genres /liked /history /history/top /charts /like/${song.id} /playing
       /playing?view=queue /party /house /log /settings /house/this-computer /recovery /restore /import /upload /wishlist
-      /playlists /playlists/smart /playlists/${playlist.id} /folders /decades /composers
-      /albums?order=random&decade=1990`;
+      /folders /decades /composers /albums?order=random&decade=1990
+      /playlists /playlists/smart /playlists/${playlist.id}`;
     for (const path of paths.split(/\s+/)) {
       await go(page, path);
       await check(path);

@@ -20,6 +20,8 @@ export interface CorrectOptions extends ProfileOptions {
   readonly title?: readonly string[];
   readonly artist?: readonly string[];
   readonly album?: readonly string[];
+  readonly albumArtist?: readonly string[];
+  readonly disc?: string;
   readonly genre?: readonly string[];
   readonly track?: string;
   readonly year?: string;
@@ -51,13 +53,28 @@ export async function correct(words: readonly string[], options: CorrectOptions)
   for (const album of largerAlbums) process.stderr.write(`${albumAdvice(album, options)}\n`);
 }
 
-const VALUE_OPTIONS = ['title', 'artist', 'album', 'genre', 'track', 'year', 'cover', 'profile'] as const;
+const VALUE_OPTIONS = [
+  'title',
+  'artist',
+  'album',
+  'albumArtist',
+  'disc',
+  'genre',
+  'track',
+  'year',
+  'cover',
+  'profile',
+] as const;
+
+/** A field's name in options and messages. */
+const spelled = (field: string, separator = ' '): string =>
+  field === 'albumArtist' ? `album${separator}artist` : field;
 
 /** Writes an `edit` command that can be pasted into a shell. */
 function editCommand(words: readonly string[], options: CorrectOptions): string {
   const values = VALUE_OPTIONS.flatMap((name) => {
     const value = options[name];
-    return value === undefined ? [] : [`--${name}`, [value].flat().join(' ')];
+    return value === undefined ? [] : [`--${spelled(name, '-')}`, [value].flat().join(' ')];
   });
   const flags = (['undo', 'json'] as const).filter((name) => options[name]).map((name) => `--${name}`);
   return printable(commandFor(`edit ${[...words, ...values, ...flags].map((word) => quoted(word)).join(' ')}`));
@@ -82,11 +99,14 @@ function refuseAlbums(words: readonly string[], albums: readonly AlbumJson[], op
   process.stderr.write(`${advice.join('\n')}\n`);
 }
 
-async function readFields({ title, artist, album, genre, track, year, cover }: CorrectOptions): Promise<Fields> {
+async function readFields(options: CorrectOptions): Promise<Fields> {
+  const { title, artist, album, albumArtist, disc, genre, track, year, cover } = options;
   return {
     title: title?.join(' '),
     artist: artist?.join(' '),
     album: album?.join(' '),
+    albumArtist: albumArtist?.join(' '),
+    disc: disc === undefined ? undefined : wholeNumber('--disc', disc, 0),
     genre: genre?.join(' '),
     track: track === undefined ? undefined : wholeNumber('--track', track, 0),
     year: year === undefined ? undefined : wholeNumber('--year', year, 0),
@@ -140,7 +160,7 @@ async function applyEdits(
   });
 
   const changes = givenFields(fields).map(([field, value]) =>
-    field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`),
+    field === 'cover' ? 'new cover' : printable(`${spelled(field)} ${value === '' ? 'none' : String(value)}`),
   );
   const selector = ids.length === 1 ? ids.map((id) => id.slice(0, 8)) : words;
   const undo = editCommand(selector, { undo: true, profile: options.profile });
@@ -169,7 +189,9 @@ async function list(client: Client, { json }: ProfileOptions): Promise<void> {
     return void process.stdout.write(`No songs have been edited yet. To edit one, ${runHere('edit SONG --title …')}\n`);
 
   for (const { songId, fields, song } of corrections) {
-    const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');
+    const what = fields
+      .map(({ field, value }) => (field === 'cover' ? 'cover' : `${spelled(field)} ${value}`))
+      .join(', ');
     process.stdout.write(`${printable(`${titleOrId(song, songId)}: ${what}`)}\n`);
   }
 }

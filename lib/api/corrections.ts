@@ -23,7 +23,9 @@ const tag = string({ maxLength: 4 * TAG_CHARACTERS_MAX });
 const tagNumber = integer({ minimum: 0, maximum: 9_999, description: 'New number; 0 for none' });
 const some = { ...songIds, minItems: 1 };
 
-const UndoneSchema = object({ undone: count, acknowledged });
+const editedAtMs = { ...time, description: 'Identifies this change, for POST /api/corrections/revert' };
+const EditedSchema = object({ editedAtMs, acknowledged });
+const UndoneSchema = object({ undone: count, editedAtMs, acknowledged });
 
 const songOrAlbum = string({ pattern: '^(al-)?[0-9a-f]{32}$', description: 'ID of a song or an album' });
 const VersionParamsSchema = input({ id: songOrAlbum });
@@ -72,8 +74,13 @@ export const correctionRoutes = {
       { profile, songs: some },
       {
         title: tag,
-        artist: tag,
+        artist: {
+          ...tag,
+          description: "The songs stay on their album. It follows once its artist's songs all have this",
+        },
+        albumArtist: { ...tag, description: "For a whole album, this also replaces that name in the songs' artists" },
         album: tag,
+        disc: tagNumber,
         genre: { ...tag, description: 'Replaces all genres; empty for none' },
         track: tagNumber,
         year: tagNumber,
@@ -81,12 +88,18 @@ export const correctionRoutes = {
       },
     ),
     bodyBytesMax: Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + HTTP_SONGS_MAX * 64,
-    response: WrittenSchema,
+    response: EditedSchema,
   },
   'POST /api/corrections/undo': {
     summary: "Undo a profile's edits to songs",
     audience: 'member',
     body: input({ profile, songs: some }),
     response: UndoneSchema,
+  },
+  'POST /api/corrections/revert': {
+    summary: "Take back one of a profile's edits or undos, and restore what it replaced",
+    audience: 'member',
+    body: input({ profile, editedAtMs: integer({ minimum: 0, description: 'From the response to that change' }) }),
+    response: EditedSchema,
   },
 } as const satisfies Routes;

@@ -40,9 +40,8 @@ export type KindDeclaration<Register extends string = string, Count extends stri
    *  for data that accrues during listening, which follows its computer into any network. */
   readonly keepsNetworksApart: boolean;
   /** The id of an album or artist derives from its tags, so it changes when someone edits or retags the name. If this is
-   *  true, data that is stored under a former id is read, changed and removed under the current one. Former ids are those
-   *  that the files' tags gave it, and not those from earlier edits. Such a kind is implemented with `defineAnnotations`
-   *  or `defineMarks`. */
+   *  true, data that is stored under a former id is read, changed and removed under the current one. Such a kind is
+   *  implemented with `defineAnnotations` or `defineMarks`. */
   readonly followsAlbumRenames: boolean;
   /** What a change does to cached lists of songs, such as smart playlists and the lists behind recommendations.
    *  - `keep`: nothing. No list may depend on the data.
@@ -159,7 +158,7 @@ export const USER_DATA_KINDS = {
     backup: { counts: { stations: ['radio station', 'radio stations'] }, causesOffer: [], outdatesDisks: true },
   }),
   corrections: declareKind({
-    registers: ['correction'],
+    registers: ['correction', 'replaced-edit', 'renamed'],
     privacy: 'public',
     event: 'userData',
     logged: ['correction'],

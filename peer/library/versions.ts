@@ -76,9 +76,10 @@ export function merged(library: Library, { id, other }: { readonly id: string; r
   const first = one.songs[0] as LibrarySong;
   if (one.field !== two.field || two.songs.includes(first))
     throw new PeerError('BAD_USAGE', 'choose two different songs, or two different albums');
-  const keyOf = (song: LibrarySong): string =>
-    one.field === 'recording'
-      ? contentId('merged', first.id)
-      : `${first.albumCredit.text}\n${first.album?.of.name}\n${library.correctionOf(song.id)?.album ?? ''}`;
+  const keyOf = (song: LibrarySong): string => {
+    if (one.field === 'recording') return contentId('merged', first.id);
+    const { album = '', albumArtist } = library.correctionOf(song.id) ?? {};
+    return [first.albumCredit.text, first.album?.of.name, album, albumArtist ?? []].flat().join('\n');
+  };
   return { field: one.field, songs: [...one.songs, ...two.songs], correctionOf: (song) => mergedAs(keyOf(song)) };
 }

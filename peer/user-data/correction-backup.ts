@@ -1,9 +1,12 @@
 // Backs up edits of songs, with the covers that they chose.
 import type { SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
+import { ROLES } from '../../storage/library/ids-before-edits.ts';
 import { isGroupingField } from '../../storage/library/manual-grouping.ts';
-import { defineLine } from './base/backup-line.ts';
-import type { Backup, Fields } from './base/backup.ts';
+import type { CorrectionTarget } from '../../storage/library/recordings.ts';
+import type { Change } from '../replication/transaction.ts';
+import { defineLine, tagField } from './base/backup-line.ts';
+import type { Backup, Fields, MergeContext } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { profileField } from './base/profile.ts';
 import {
@@ -15,6 +18,7 @@ import {
   fingerprintsField,
 } from './correction-records.ts';
 import type { corrections } from './correction.ts';
+import { FORMER_ID, FORMER_ID_KEY } from './former-id-records.ts';
 
 const EDIT_LINE = defineLine('edit', {
   song: codec.hexId<SongId>(),
@@ -24,16 +28,27 @@ const EDIT_LINE = defineLine('edit', {
   atMs: codec.count,
   track: codec.optional(codec.hexId<SongId>()),
   replaced: codec.optional(fingerprintsField),
+  keptAlbumArtist: codec.optional(tagField),
 });
 
+const FORMER_ID_LINE = defineLine('formerId', {
+  song: codec.hexId<SongId>(),
+  track: codec.hexId<SongId>(),
+  role: codec.oneOf(ROLES),
+  id: codec.hexId<string>(),
+  position: codec.count,
+});
+type FormerIdLine = codec.Decoded<typeof FORMER_ID_LINE>;
+
 interface EditRecord extends Omit<codec.Decoded<typeof EDIT_LINE>, 'type'> {
-  /** Release 0.3 skips an unknown type, but refuses an `edit` of an unknown field. */
-  readonly type: 'edit' | 'dateAdded' | 'grouping';
+  /** Older releases skip an unknown type, but refuse an `edit` of an unknown field. */
+  readonly type: 'edit' | 'albumEdit' | 'dateAdded' | 'grouping';
   readonly value: string | number;
 }
 
 function typeOf(field: Field): EditRecord['type'] {
   if (isGroupingField(field)) return 'grouping';
+  if (field === 'albumArtist' || field === 'inferredArtist' || field === 'disc') return 'albumEdit';
   return field === 'added' ? 'dateAdded' : 'edit';
 }
 
@@ -44,35 +59,71 @@ function parseEdit(line: Fields): EditRecord {
   return { ...edit, type: typeOf(edit.field), value: decodeCorrection(edit.field, stored).value };
 }
 
-export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof corrections> }, EditRecord> = {
-  parsers: { edit: parseEdit, dateAdded: parseEdit, grouping: parseEdit },
+type People = { readonly corrections: ActionsOf<typeof corrections> };
+
+/** Where this library stores what the backup has under a song. */
+function targetOf(
+  { song, track }: EditRecord | FormerIdLine,
+  { library, idOf }: MergeContext<People>,
+): CorrectionTarget {
+  return idOf(song) === song
+    ? { id: song, ...(track && { madeFor: track }) }
+    : library.recordings.correctionTarget(idOf(song));
+}
+
+function restoreFormerId(line: FormerIdLine, context: MergeContext<People>): Change[] {
+  const { id: song, madeFor = song } = targetOf(line, context);
+  const parts = { song, role: line.role, id: line.id };
+  if (context.people.corrections.hasFormerId(parts)) return [];
+  return [{ key: FORMER_ID_KEY.of(parts), value: FORMER_ID.encode({ position: line.position, madeFor, rest: [] }) }];
+}
+
+function restoreEdit(line: EditRecord, context: MergeContext<People>): Change[] {
+  const { people, library, count, skip } = context;
+  const { field, value, profile: by, atMs: at, replaced, keptAlbumArtist } = line;
+  const { id: song, madeFor } = targetOf(line, context);
+
+  const current = people.corrections.all().get(song)?.get(field)?.value ?? library.correctionOf(song)?.[field];
+  if (current !== undefined) {
+    if (current !== value) skip('changedSince');
+    return [];
+  }
+
+  count('edits');
+  const record = { value, by, at, madeFor, replaced, keptAlbumArtist, rest: [] };
+  return [{ key: CORRECTION_KEY.of({ song, field }), value: encodeCorrection(record) }];
+}
+
+export const correctionBackup: Backup<People, EditRecord | FormerIdLine> = {
+  parsers: {
+    edit: parseEdit,
+    albumEdit: parseEdit,
+    dateAdded: parseEdit,
+    grouping: parseEdit,
+    formerId: FORMER_ID_LINE.decode,
+  },
   *export({ people }) {
     const all = [...people.corrections.all()].flatMap(([song, fields]) =>
       [...fields].map(([field, edit]) => ({ song, field, ...edit })),
     );
-    for (const { song, field, value, by, at, madeFor, replaced } of all.sort((a, b) => a.lamport - b.lamport))
-      yield { type: typeOf(field), song, field, value, profile: by, atMs: at, track: madeFor, replaced };
+    all.sort((a, b) => a.lamport - b.lamport);
+    for (const { song, field, value, by, at, madeFor, replaced, keptAlbumArtist } of all)
+      yield {
+        type: typeOf(field),
+        song,
+        field,
+        value,
+        profile: by,
+        atMs: at,
+        track: madeFor,
+        replaced,
+        keptAlbumArtist,
+      };
+
+    for (const { madeFor, ...former } of people.corrections.formerIds())
+      yield { type: 'formerId', ...former, track: madeFor };
   },
-  merger:
-    ({ people, library, idOf, count, skip }) =>
-    (record) => {
-      const { song: backedUp, field, value, profile: by, atMs: at, track, replaced } = record;
-      const { id: song, madeFor } =
-        idOf(backedUp) === backedUp
-          ? { id: backedUp, madeFor: track }
-          : library.recordings.correctionTarget(idOf(backedUp));
-      const current = people.corrections.all().get(song)?.get(field)?.value ?? library.correctionOf(song)?.[field];
-      if (current !== undefined) {
-        if (current !== value) skip('changedSince');
-        return [];
-      }
-      count('edits');
-      return [
-        {
-          key: CORRECTION_KEY.of({ song, field }),
-          value: encodeCorrection({ value, by, at, madeFor, replaced, rest: [] }),
-        },
-      ];
-    },
-  coverIn: ({ field, value }) => (field === 'cover' ? String(value) : ''),
+  merger: (context) => (line) =>
+    line.type === 'formerId' ? restoreFormerId(line, context) : restoreEdit(line, context),
+  coverIn: (line) => (line.type === 'edit' && line.field === 'cover' ? String(line.value) : ''),
 };

@@ -1,139 +1,139 @@
 // Corrections: better tags for a song, shown in the whole network without touching a file. Each field has its own
 // register, so two people can correct different fields at once. The newest correction counts. A tombstone brings back
 // the file's tag. A correction is stored under the id of one encoding, and applies to the whole album track.
-import { groupBy } from '../../lib/collections/group-by.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
-import type { Lamport } from '../../lib/lamport.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
-import type { Correction, CorrectionScope } from '../../storage/library/correction.ts';
+import type { CorrectionOrigin } from '../../storage/library/correction.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { piecesOf, readChosenCover } from './base/chosen-cover.ts';
+import { piecesOf } from './base/chosen-cover.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
-import { withField } from './base/move.ts';
+import { type Move, unchanged, withField } from './base/move.ts';
 import type { NamedProfile } from './base/profile.ts';
 import type { SongRelations } from './base/song-relations.ts';
-import type { Writer } from './base/writer.ts';
-import { type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
-import { fingerprintsOf, hasLapsed } from '../../storage/library/replaced-tags.ts';
+import type { GroupingField } from '../../storage/library/manual-grouping.ts';
+import { fingerprintsOf } from '../../storage/library/replaced-tags.ts';
 import type { Change } from '../replication/transaction.ts';
+import { CorrectionReader, isEdit, type Shown, type Stamped } from './correction-reader.ts';
 import {
   BASIC_CORRECTION,
   type Corrected,
   CORRECTION_KEY,
-  type CorrectionRecord,
   decodeCorrection,
-  encodeCorrection,
   type Field,
+  type Replaced,
+  REPLACED_KEY,
 } from './correction-records.ts';
+import { EditHistory, type Outcome } from './edit-history.ts';
+import { type Edit, planEdit } from './edit-plan.ts';
+import { FORMER_ID, FORMER_ID_KEY, type FormerIdParts, idsAtRisk } from './former-id-records.ts';
 
-type Stamped = CorrectionRecord & { readonly lamport: Lamport };
-type Shown = Map<SongId, Map<Field, Stamped>>;
+export interface Edited {
+  /** Identifies the action, for `revert`. */
+  readonly editedAtMs: WallClock;
+  readonly acknowledged: Acknowledgement;
+}
 
-const newestByField = (records: readonly (Corrected & Stamped)[]): ReadonlyMap<Field, CorrectionRecord> =>
-  new Map(
-    records
-      .toSorted((a, b) => a.lamport - b.lamport || (a.song < b.song ? -1 : 1))
-      .map((record) => [record.field, record]),
-  );
-
-/** Imported dates, splits and merges are undone in their own ways. */
-const isEdit = ({ field }: { readonly field: Field }): boolean => field !== 'added' && !isGroupingField(field);
+const onePerKey = (changes: readonly Change[]): Change[] => [...new Map(changes.map((one) => [one.key, one])).values()];
+const isCredit = (field: Field): boolean => field === 'artist' || field === 'albumArtist';
+const nameOf = (field: string): string => (field.endsWith('Artist') ? 'album artist' : field);
 
 /** The form in which a typed text is stored. An empty text clears the field, which a title does not allow.
  *  @throws PeerError BAD_USAGE */
 const tidy = (field: Field, text: string): string =>
   field !== 'title' && text.trim() === ''
     ? ''
-    : typedName(text, { what: `the ${field}`, charactersMax: TAG_CHARACTERS_MAX });
+    : typedName(text, { what: `the ${nameOf(field)}`, charactersMax: TAG_CHARACTERS_MAX });
 
-class CorrectionsOfPeople {
-  readonly #writer: Writer;
-  readonly #shown: () => Shown;
+class CorrectionsOfPeople extends CorrectionReader {
+  #latestAt: WallClock = 0;
 
-  constructor(writer: Writer, shown: () => Shown) {
-    this.#writer = writer;
-    this.#shown = shown;
-  }
-
-  /** The newest correction of each field. */
-  of(scope: CorrectionScope): Correction | undefined {
-    const records = this.#within(scope);
-    if (records.length === 0) return undefined;
-    const fields = [...newestByField(records)];
-    const correction: Correction = Object.fromEntries(fields.map(([field, { value }]) => [field, value]));
-    const lapsing = fields.flatMap(([field, { replaced }]) => (replaced ? [[field, replaced] as const] : []));
-    return lapsing.length > 0 ? { ...correction, replaced: Object.fromEntries(lapsing) } : correction;
-  }
-
-  #within({ ids, includes }: CorrectionScope): (Corrected & Stamped)[] {
-    return ids.flatMap((song) => this.#under(song)).filter((record) => includes(record.song, record));
-  }
-
-  #under(song: SongId): (Corrected & Stamped)[] {
-    return Array.from(this.#shown().get(song) ?? [], ([field, record]) => ({ song, field, ...record }));
-  }
-
-  /** All corrected tracks, under the ids that the library lists them by, with the corrections that count. */
-  byTrack(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
-    const edits = [...this.#shown().keys()].flatMap((song) => this.#under(song).filter(isEdit));
-    const tracks = groupBy(edits, (record) => this.#writer.recordings.correctedTrack(record.song, record));
-    return new Map(Array.from(tracks, ([track, records]) => [track, newestByField(records)]));
-  }
-
-  /** Like `byTrack`, without the corrections that have lapsed because the files were retagged since. */
-  async inEffect(): Promise<ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>>> {
-    const tracks = new Map<SongId, ReadonlyMap<Field, CorrectionRecord>>();
-    for (const [track, fields] of this.byTrack()) {
-      const files = [...fields.values()].some(({ replaced }) => replaced) ? await this.#writer.filesOf(track) : [];
-      const current = [...fields].filter(([field, { replaced }]) => !hasLapsed(field, replaced, files));
-      if (current.length > 0) tracks.set(track, new Map(current));
-    }
-    return tracks;
-  }
-
-  /** All corrections, by the ids that they are stored under. */
-  all(): ReadonlyMap<SongId, ReadonlyMap<Field, Stamped>> {
-    return this.#shown();
-  }
-
-  /** Corrects fields of some songs, alike for all of them. A `picture` becomes the cover.
+  /** Corrects fields of some songs, and whatever follows from that (edit-plan.ts). A `picture` becomes the cover.
    *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
   async correct(
     who: NamedProfile,
     songs: readonly SongId[],
-    {
-      picture,
-      ...fields
-    }: Omit<Correction, 'cover' | 'added' | 'replaced' | GroupingField> & { readonly picture?: Uint8Array | undefined },
-  ): Promise<Acknowledgement> {
-    const words = Object.entries(fields).map(([field, value]) => ({
-      field: field as Field,
-      value: typeof value === 'string' ? tidy(field as Field, value) : (value as number),
-    }));
+    { picture, ...fields }: Omit<Edit, 'cover'> & { readonly picture?: Uint8Array | undefined },
+  ): Promise<Edited> {
     const cover = picture && piecesOf(picture);
-    if (cover) words.push({ field: 'cover', value: cover.cover });
-    if (words.length === 0) throw new PeerError('BAD_USAGE', 'specify what to edit');
-    return this.#writer.inTurn('corrections', async () => {
-      const recordings = await this.#writer.settledRecordings();
-      this.#writer.checkSongs(songs);
-      const at = this.#writer.wall();
-      const changes: Change[] = [];
-      for (const track of songs) {
-        const files = (await Promise.all(recordings.idsOfTrack(track).map((id) => this.#writer.filesOf(id)))).flat();
+    const typed = Object.entries(fields).map(([field, value]) => [
+      field,
+      typeof value === 'string' ? tidy(field as Field, value) : value,
+    ]);
+    const edit: Edit = { ...Object.fromEntries(typed), ...(cover && { cover: cover.cover }) };
+    if (Object.keys(edit).length === 0) throw new PeerError('BAD_USAGE', 'specify what to edit');
+
+    return this.#inTurn(async (recordings, at) => {
+      this.writer.checkSongs(songs);
+      const plan = planEdit(songs, edit, {
+        trackOf: (song) => recordings.playable(recordings.trackOf(song)),
+        correctionOf: (song) => this.of(recordings.correctionScope(song)),
+        currentAlbumId: (id) => this.writer.albumOrArtist(id)?.id,
+      });
+
+      const outcomes: Outcome[] = [];
+      for (const [track, { keptAlbumArtist, ...values }] of plan) {
+        const files = (await Promise.all(recordings.idsOfTrack(track).map((id) => this.writer.filesOf(id)))).flat();
         for (const { id: song, madeFor } of recordings.correctionTargets(track)) {
-          for (const { field, value } of words) {
-            const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
+          for (const [field, value] of Object.entries(values) as [Field, string | number][]) {
+            const rest = this.shown().current.get(song)?.get(field)?.rest ?? [];
             const record = { value, by: who.profile, at, madeFor, replaced: fingerprintsOf(field, files), rest };
-            changes.push({ key: CORRECTION_KEY.of({ song, field }), value: encodeCorrection(record) });
+            outcomes.push({ song, field, record: isCredit(field) ? { ...record, keptAlbumArtist } : record });
           }
         }
       }
-      // the picture goes first, so that other machines have it before a song names it
-      return this.#writer.write([...this.#writer.introduce(who), ...(cover?.changes ?? []), ...changes]);
+      // The picture goes first, so that other computers have it before a song names it.
+      return this.#write(outcomes, at, [...this.writer.introduce(who), ...(cover?.changes ?? [])]);
+    });
+  }
+
+  /** Runs one action at a time, each with a time of its own. */
+  #inTurn<T>(action: (recordings: SongRelations, at: WallClock) => Promise<T>): Promise<T> {
+    return this.writer.inTurn('corrections', async () => {
+      const recordings = await this.writer.settledRecordings();
+      this.#latestAt = Math.max(this.writer.wall(), this.#latestAt + 1);
+      return action(recordings, this.#latestAt);
+    });
+  }
+
+  get #history(): EditHistory {
+    const { current, replaced } = this.shown();
+    return new EditHistory(current, replaced);
+  }
+
+  /** Every change of a correction is written here, so that none can lose an album's or artist's id. The new ids are
+   *  recorded too, because an edit on another computer may replace them without ever having seen them. */
+  async #write(outcomes: readonly Outcome[], at: WallClock, first: readonly Change[] = []): Promise<Edited> {
+    const origins = outcomes.map(({ song, field, record }) => ({
+      song,
+      field,
+      at,
+      ...(record ?? this.shown().current.get(song)?.get(field)),
+    }));
+    const changes = [...first, ...this.#unrecordedIds(origins), ...this.#history.changesFor(outcomes, at)];
+    const acknowledged = await this.writer.write(onePerKey(changes));
+
+    await this.writer.settled();
+    await this.writer.settledRecordings();
+    const newIds = this.#unrecordedIds(origins);
+    if (newIds.length > 0) await this.writer.note(onePerKey(newIds));
+    return { editedAtMs: at, acknowledged };
+  }
+
+  #unrecordedIds(origins: readonly (Corrected & CorrectionOrigin)[]): Change[] {
+    const { recordings } = this.writer;
+    return origins.flatMap((origin) => {
+      const { song, field, madeFor = song } = origin;
+      const track = recordings.playable(recordings.correctedTrack(song, origin));
+      const known = this.shown().formerIds.get(song);
+      return (track ? idsAtRisk(track, field) : []).flatMap(({ role, id, position }) => {
+        const key = FORMER_ID_KEY.of({ song, role, id });
+        if (known?.get(key)?.position === position) return [];
+        return { key, value: FORMER_ID.encode({ position, madeFor, rest: [] }) };
+      });
     });
   }
 
@@ -145,45 +145,31 @@ class CorrectionsOfPeople {
   ): Promise<Acknowledgement> {
     if (songs.some(([, value = '']) => value.length > TAG_CHARACTERS_MAX))
       throw new PeerError('TOO_LARGE', 'the names are too long to merge; shorten them first');
-    return this.#writer.inTurn('corrections', async () => {
-      const recordings = await this.#writer.settledRecordings();
-      const record = { by: who.profile, at: this.#writer.wall(), rest: [] };
+    return this.#inTurn(async (recordings, at) => {
       // Replaced files lose their own records, so that they follow the existing ones.
-      const changes: Change[] = songs.flatMap(([song]) =>
-        this.#within(recordings.correctionScope(song))
+      const outcomes: Outcome[] = songs.flatMap(([song]) =>
+        this.within(recordings.correctionScope(song))
           .filter((one) => one.field === field && recordings.correctedTrack(one.song, one) === recordings.trackOf(song))
-          .map((one) => ({ key: CORRECTION_KEY.of(one), value: null })),
+          .map((one) => ({ song: one.song, field, record: undefined })),
       );
       for (const [song, value] of songs) {
         const { id, madeFor = id } = recordings.correctionTarget(song);
         if (value !== undefined)
-          changes.push({
-            key: CORRECTION_KEY.of({ song: id, field }),
-            value: encodeCorrection({ ...record, value, madeFor }),
-          });
+          outcomes.push({ song: id, field, record: { value, by: who.profile, at, madeFor, rest: [] } });
       }
-      return this.#writer.write([
-        ...this.#writer.introduce(who),
-        ...new Map(changes.map((one) => [one.key, one])).values(),
-      ]);
+      return (await this.#write(outcomes, at, this.writer.introduce(who))).acknowledged;
     });
   }
 
-  /** Takes back this person's corrections of some tracks, in all their encodings. Other people's corrections stay.
+  /** Takes back this person's corrections of some tracks, in all their encodings. Other people's corrections stay, and
+   *  those that this person had replaced return.
    *  @returns how many there were
    *  @throws PeerError NOT_FOUND when there was none */
-  undo(
-    { profile }: NamedProfile,
-    songs: readonly SongId[],
-  ): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
-    return this.#writer.inTurn('corrections', async () => {
-      const recordings = await this.#writer.settledRecordings();
-      const records = songs.flatMap((song) => this.#editsToUndo(song, recordings));
-      const all = [...new Map(records.map((record) => [CORRECTION_KEY.of(record), record])).values()];
-      const changes = all
-        .filter(({ by }) => by === profile)
-        .map((corrected) => ({ key: CORRECTION_KEY.of(corrected), value: null }));
-      if (changes.length === 0) {
+  undo({ profile }: NamedProfile, songs: readonly SongId[]): Promise<Edited & { readonly undone: number }> {
+    return this.#inTurn(async (recordings, at) => {
+      const all = songs.flatMap((song) => this.#editsToUndo(song, recordings));
+      const own = all.filter(({ by }) => by === profile);
+      if (own.length === 0) {
         const others = [...new Set(all.map(({ by }) => by))].join(', ');
         throw new PeerError(
           'NOT_FOUND',
@@ -192,37 +178,54 @@ class CorrectionsOfPeople {
             : `${profile} has no edits to undo here; the edits are by ${others}`,
         );
       }
-      return { undone: changes.length, acknowledged: await this.#writer.write(changes) };
+
+      const edits = new Map([...own, ...this.#sameAlbumArtistEdits(own)].map((one) => [CORRECTION_KEY.of(one), one]));
+      const outcomes = Array.from(edits.values(), (edit) => this.#history.withoutEditsBy(profile, edit));
+      return { ...(await this.#write(outcomes, at)), undone: edits.size };
     });
+  }
+
+  /** Takes back one edit or undo by this person, apart from the fields that were edited since.
+   *  @throws PeerError NOT_FOUND when nothing of it is left */
+  revert({ profile }: NamedProfile, editedAtMs: WallClock): Promise<Edited> {
+    return this.#inTurn((_, at) => {
+      const outcomes = this.#history.before(profile, editedAtMs).filter(isEdit);
+      if (outcomes.length === 0) throw new PeerError('NOT_FOUND', 'these songs have been edited again since');
+      return this.#write(outcomes, at);
+    });
+  }
+
+  /** An album artist is taken back from all songs that got it together, or the album would split. */
+  #sameAlbumArtistEdits(edits: readonly (Corrected & Stamped)[]): (Corrected & Stamped)[] {
+    const actionOf = ({ by, at }: Stamped): string => `${by} ${at}`;
+    const actions = new Set(edits.filter(({ field }) => field === 'albumArtist').map(actionOf));
+    const { recordings } = this.writer;
+    const albums = new Set(
+      edits.map((edit) => recordings.playable(recordings.correctedTrack(edit.song, edit))?.album?.of),
+    );
+    return [...(actions.size > 0 ? albums : [])]
+      .flatMap((album) => [...(album?.songs ?? [])].flatMap(({ id }) => this.within(recordings.correctionScope(id))))
+      .filter((edit) => edit.field === 'albumArtist' && actions.has(actionOf(edit)));
   }
 
   /** The parts of a book may share an earlier edit. It only goes once a part has no edit of its own to undo. */
   #editsToUndo(song: SongId, recordings: SongRelations): (Corrected & Stamped)[] {
-    const edits = this.#within(recordings.correctionScope(song)).filter(isEdit);
+    const edits = this.within(recordings.correctionScope(song)).filter(isEdit);
     const own = recordings.hasLookAlikes(song) ? edits.filter((edit) => edit.song === edit.madeFor) : [];
     return own.length > 0 ? own : edits;
   }
-
-  /** The registers that give a track this date added. */
-  keysOfDateAdded(track: SongId, at: WallClock): string[] {
-    const records = this.#within(this.#writer.recordings.correctionScope(track));
-    return records.filter((record) => !isEdit(record) && record.value === at).map(CORRECTION_KEY.of);
-  }
-
-  /** A cover that somebody chose, by its id. Null when it is not here, or not all of it yet. */
-  cover(id: string): Promise<Uint8Array | null> {
-    return readChosenCover(this.#writer, id);
-  }
 }
+
+const moveAuthor: Move = (operation, to) => withField(operation, BASIC_CORRECTION, 'by', to.credit);
 
 export const corrections = defineKind({
   registers: {
     correction: defineRegister<Shown, Corrected>({
       parts: CORRECTION_KEY.parse,
-      move: (operation, to) => withField(operation, BASIC_CORRECTION, 'by', to.credit),
-      put: (songs, { song, field }, winners) => {
+      move: moveAuthor,
+      put: ({ current }, { song, field }, winners) => {
         const latest = newest(winners, (value) => decodeCorrection(field, value));
-        setWithin(songs, song, field, latest && { ...latest.record, lamport: latest.lamport });
+        setWithin(current, song, field, latest && { ...latest.record, lamport: latest.lamport });
       },
       facts: (value, { field }) => {
         const { value: now, by, at } = decodeCorrection(field, value);
@@ -232,12 +235,29 @@ export const corrections = defineKind({
         needs: ['song', 'field'],
         words: async ({ song = '', field = '', profile = '' }, { event: { value }, deleted, names }) => {
           const title = await names.song(song);
-          if (deleted) return `undid the edit to the ${field} of ${title}`;
-          return `${profile} edited the ${field} of ${title}${field === 'cover' ? '' : `: ${String(value)}`}`;
+          if (deleted) return `undid the edit to the ${nameOf(field)} of ${title}`;
+          return `${profile} edited the ${nameOf(field)} of ${title}${field === 'cover' ? '' : `: ${String(value)}`}`;
         },
       },
     }),
+    'replaced-edit': defineRegister<Shown, Replaced>({
+      parts: REPLACED_KEY.parse,
+      move: moveAuthor,
+      put: ({ replaced }, { song, field, atMs }, winners) => {
+        const latest = newest(winners, (value) => decodeCorrection(field, value));
+        setWithin(replaced, CORRECTION_KEY.of({ song, field }), Number(atMs), latest?.record);
+      },
+    }),
+    renamed: defineRegister<Shown, FormerIdParts>({
+      parts: FORMER_ID_KEY.parse,
+      move: unchanged,
+      put: ({ formerIds }, parts, winners) => {
+        const record = newest(winners, FORMER_ID.decode)?.record;
+        const former = record && { ...parts, position: record.position, madeFor: record.madeFor };
+        setWithin(formerIds, parts.song, FORMER_ID_KEY.of(parts), former);
+      },
+    }),
   },
-  empty: (): Shown => new Map(),
+  empty: (): Shown => ({ current: new Map(), replaced: new Map(), formerIds: new Map() }),
   actions: (writer, shown) => new CorrectionsOfPeople(writer, shown),
 });

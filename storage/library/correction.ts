@@ -4,15 +4,19 @@ import { TAG_VALUES_MAX } from '../../lib/limits.ts';
 import { genresIn } from '../../lib/music/genre-list.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
-import { albumsOfTags, titleWithVersion } from './names.ts';
+import { type CreditEdits, withEditedCredits } from './edited-credits.ts';
+import { type FormerId, idsBeforeEdits } from './ids-before-edits.ts';
+import { titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
 import { titleWithoutSubtitle } from './spoken/subtitle.ts';
 import { withBookDetails } from './spoken/book-details.ts';
 
 export type Correction = ManualGrouping &
+  Pick<CreditEdits, 'keptAlbumArtist' | 'inferredArtist'> &
   Partial<
-    Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & {
+    Pick<Tags, 'title' | 'artist' | 'albumArtist' | 'album' | 'disc' | 'track' | 'year'> & {
+      /** What earlier edits have recorded. */ readonly formerIds: readonly FormerId[];
       /** Id of a picture. */ readonly cover: string;
       /** Replaces all genres; empty for none. */ readonly genre: string;
       /** An imported date added, in milliseconds. It counts if it is earlier than the file's. */ readonly added: number;
@@ -51,70 +55,66 @@ function withoutLapsed({ replaced, ...fields }: Correction, files: readonly File
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !hasLapsed(field, replaced[field], files)));
 }
 
-/** Whether the album artist comes from a tag with an unusual name. Releases up to 0.9 didn't read those, so
- *  an edit of the artist was also an edit of the album's, and album ids were made from the songs' artists. */
-const hasWeakAlbumArtist = ({ details: { guessed, compilation } }: FileDescription): boolean =>
-  guessed.includes('albumArtist') && !guessed.includes('album') && !compilation;
+export type CorrectedFile = FileDescription & ManualGrouping & { readonly formerIds?: readonly FormerId[] };
+
+/** The album and album artist after a merge by hand. An edit of either overrules the merge, unless it is older. */
+function mergedAlbumOf({ edition, album, albumArtist }: Correction): Pick<Correction, 'album' | 'albumArtist'> {
+  const [mergedArtist = '', mergedName, albumBefore, artistBefore] = mergeKeyOf(edition).split('\n');
+  if (!mergedName) return {};
+  return {
+    album: album === albumBefore ? mergedName : (album ?? mergedName),
+    albumArtist: albumArtist === artistBefore ? mergedArtist : (albumArtist ?? mergedArtist),
+  };
+}
 
 /** A file's description with a correction applied. @param others the entry's further files */
 export function corrected(
   file: FileDescription,
   correction: Correction | undefined,
   others: readonly FileDescription[] = [],
-): FileDescription & ManualGrouping {
+): CorrectedFile {
   if (correction === undefined) {
     const title = titleWithoutSubtitle(file);
     return title === file.tags.title ? file : { ...file, tags: { ...file.tags, title } };
   }
 
-  const { cover, genre, added, recording, edition, ...fields } = withoutLapsed(correction, [file, ...others]);
-  const { tags: before, details } = file;
-  const [albumArtist = '', merged, editedBefore] = mergeKeyOf(edition).split('\n');
-  // An edit of the album's name overrules a merge, unless it is older.
-  const album = merged && (fields.album === editedBefore ? merged : (fields.album ?? merged));
+  const current = withoutLapsed(correction, [file, ...others]);
+  const {
+    cover,
+    genre,
+    added,
+    recording,
+    edition,
+    formerIds,
+    keptAlbumArtist: _,
+    inferredArtist: __,
+    ...fields
+  } = current;
+  const merged = mergedAlbumOf(current);
+  const { tags: credited, details } = withEditedCredits(file, { ...current, mergedAlbumArtist: merged.albumArtist });
 
-  const tags = {
-    ...before,
-    ...fields,
-    ...(album && { album, albumArtist, disc: splitDisc(before.album).disc || before.disc }),
-  };
+  const tags = { ...credited, ...fields, ...merged, albumArtist: credited.albumArtist };
+  if (merged.album) tags.disc = splitDisc(file.tags.album).disc || file.tags.disc;
+  if (fields.disc !== undefined) Object.assign(tags, { album: splitDisc(tags.album).album, disc: fields.disc });
   if (genre !== undefined) tags.genre = [...new Set(genresIn(genre))].slice(0, TAG_VALUES_MAX);
   tags.title = titleWithVersion(fields.title ?? titleWithoutSubtitle(file, tags.genre), labelOf(recording));
-  // The album artist was the same as the song's artist, so it changes too.
-  if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
-  else if (!album && fields.artist !== undefined && hasWeakAlbumArtist(file)) tags.albumArtist = '';
 
-  const isMoved =
-    tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
-  const inferred = hasWeakAlbumArtist(file) ? albumsOfTags({ ...tags, albumArtist: '' }) : [];
+  const former = idsBeforeEdits(file, { ...file, tags }, formerIds);
   return {
     ...file,
     recording,
     edition,
+    formerIds: former,
     tags,
     details: {
-      ...(genre === undefined ? details : withBookDetails({ ...before, genre: tags.genre }, details)),
+      ...(genre === undefined ? details : withBookDetails({ ...file.tags, genre: tags.genre }, details)),
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
       ...(added !== undefined && { addedMs: Math.min(added, details.addedMs) }),
-      ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...inferred, ...details.formerAlbums] }),
-      ...(fields.artist !== undefined && {
-        artists: [],
-        albumArtists: [],
-        artistSorts: [],
-        albumArtistSorts: [],
-        musicBrainz: { ...details.musicBrainz, artists: [], albumArtists: [] },
-      }),
-      ...(album &&
-        albumArtist !== before.albumArtist && {
-          albumArtists: [],
-          albumArtistSorts: [],
-          musicBrainz: { ...details.musicBrainz, albumArtists: [] },
-        }),
+      formerAlbums: [...former.flatMap(({ role, id }) => (role === 'album' ? id : [])), ...details.formerAlbums],
       guessed: details.guessed.filter((field) => !(field in fields)),
       sort: {
         ...details.sort,
         ...(fields.title !== undefined && { title: '' }),
-        ...(fields.artist !== undefined && { artist: '', albumArtist: '' }),
         ...(fields.album !== undefined && { album: '' }),
       },
     },

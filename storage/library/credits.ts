@@ -31,6 +31,11 @@ class CreditedArtist implements Credited {
   }
 }
 
+/** The ids that one artist of a credit had before. Those from before a retagging go to the main artist. */
+function formerIdsAt({ former = [], renamed }: Credit, position: number): string[] {
+  return [...(position === 1 ? former : []), ...(renamed?.[position - 1] ?? [])].map((id) => `ar-${id}`);
+}
+
 export class Credits {
   /** The number of tracks that have each credit as their artist, and as their album artist. */
   readonly songs = new NumberColumn();
@@ -97,6 +102,15 @@ export class Credits {
     return this.#links.to(artist.row).map(({ row }) => row);
   }
 
+  /** How many of an artist's credits on songs and albums were once this other artist's. */
+  takenOver(artist: Artist, former: string): number {
+    let count = 0;
+    for (const { row, value: position } of this.#links.to(artist.row))
+      if (formerIdsAt(this.#values.at(row), position).includes(former))
+        count += this.songs.get(row) + this.albumSongs.get(row);
+    return count;
+  }
+
   describe(artist: Artist): Description {
     const names = new Map<string, number>();
     const sorts = new Map<string, number>();
@@ -113,9 +127,7 @@ export class Credits {
       if (credit.ids && credit.ids.length === this.artistsOf(row).length) tally(ids, credit.ids[position - 1], songs);
       const own = songs + this.albumSongs.get(row) > 0 && credit.ids?.[position - 1];
       if (own && name === artist.row) formerIds.add(namesakeIdOf(artist.id, own));
-      // The id that a song had before its credit changed goes to its main artist.
-      if (position === 1 && songs + this.albumSongs.get(row) > 0)
-        for (const id of credit.former ?? []) formerIds.add(`ar-${id}`);
+      if (songs + this.albumSongs.get(row) > 0) for (const id of formerIdsAt(credit, position)) formerIds.add(id);
     }
     return {
       name: mostUsed(names),

@@ -13,7 +13,8 @@ const FORMERLY = '\nformerly: ';
 const FORMER_LABELS_MAX = 4;
 
 export const splitAs = (label: string): string => SPLIT + label;
-/** @param key for songs, any id; for albums, the artist, the name and any earlier edit of the name on three lines */
+/** @param key for songs, any id; for albums, one line each for the artist, the name, any earlier edit of the
+ *  name, and any earlier edit of the album artist */
 export const mergedAs = (key: string): string => MERGE + key;
 
 const after = (prefix: string, value = ''): string =>

@@ -20,6 +20,8 @@ interface NamedTableOptions<T> {
   /** Fills a stale row. */
   readonly describe: (view: T) => void;
   readonly onChange: (view: T) => void;
+  /** How many of its songs had a former id in their tags, or before an edit. 0 if it claims the id for another reason. */
+  readonly songsFrom: (view: T, former: string) => number;
   /** Picks the heirs of a former id that several claim. It gets them by seniority. Default: the first. */
   readonly heirsAmong?: (claimants: readonly T[]) => readonly T[];
   /** Another table whose rows the orders compare. */
@@ -69,9 +71,17 @@ export class NamedTable<T extends View> {
     if (claimants.length < 2) return claimants;
 
     claimants.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1));
-    const heirs = this.#options.heirsAmong?.(claimants) ?? claimants.slice(0, 1);
+    const main = this.#withoutStrays(claimants, id);
+    const heirs = this.#options.heirsAmong?.(main) ?? main.slice(0, 1);
     this.#contested.set(id, heirs);
     return heirs;
+  }
+
+  /** Taking over a few misfiled songs doesn't make an heir, if another has most of the rest. */
+  #withoutStrays(claimants: readonly T[], id: string): readonly T[] {
+    const counts = claimants.map((view) => this.#options.songsFrom(view, id));
+    const most = Math.max(...counts);
+    return claimants.filter((_, i) => counts[i] === 0 || 2 * (counts[i] as number) > most);
   }
 
   /** The former ids of an album or artist, except those that another one has now. */

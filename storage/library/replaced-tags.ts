@@ -6,19 +6,22 @@ import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { ADDED_GENRES } from '../../lib/playback/resumable.ts';
 
-const TAGS = ['title', 'artist', 'album', 'track', 'year', 'genre'] as const;
+const TAGS = ['title', 'artist', 'albumArtist', 'album', 'disc', 'track', 'year', 'genre'] as const;
 type Tag = (typeof TAGS)[number];
 
 const DIGITS = 8;
 /** This many fit into a register. A correction of a song with more different files never lapses. */
 const FINGERPRINTS_MAX = 64;
 
-const isTag = (field: string): field is Tag => TAGS.some((tag) => tag === field);
+const tagOf = (field: string): Tag | undefined =>
+  field === 'inferredArtist' ? 'albumArtist' : TAGS.find((tag) => tag === field);
 const encodingOf = ({ song }: FileDescription): string => song.slice(0, DIGITS);
 
-/** A value guessed from the file's name is no tag. */
-const textOf = ({ tags, details }: FileDescription, tag: Tag): string =>
-  details.guessed.some((guessed) => guessed === tag) ? '' : String(tags[tag] || '');
+/** A value guessed from the file's name is no tag. The artist stands in for a missing album artist. */
+function textOf(file: FileDescription, tag: Tag): string {
+  const text = file.details.guessed.some((guessed) => guessed === tag) ? '' : String(file.tags[tag] || '');
+  return text === '' && tag === 'albumArtist' ? textOf(file, 'artist') : text;
+}
 
 const fingerprintOf = (file: FileDescription, tag: Tag): string =>
   encodingOf(file) + contentId('tag', textOf(file, tag)).slice(0, DIGITS);
@@ -46,8 +49,9 @@ export const areFingerprints = (value: unknown): value is readonly string[] =>
 
 /** @param files those of all encodings of the track */
 export function fingerprintsOf(field: string, files: readonly FileDescription[]): readonly string[] | undefined {
-  if (!isTag(field) || files.length === 0) return undefined;
-  const all = [...new Set(files.map((file) => fingerprintOf(file, field)))];
+  const tag = tagOf(field);
+  if (!tag || files.length === 0) return undefined;
+  const all = [...new Set(files.map((file) => fingerprintOf(file, tag)))];
   return areFingerprints(all) ? all : undefined;
 }
 
@@ -58,10 +62,11 @@ export function hasLapsed(
   replaced: readonly string[] | undefined,
   files: readonly FileDescription[],
 ): boolean {
-  if (!replaced || !isTag(field)) return false;
+  const tag = tagOf(field);
+  if (!replaced || !tag) return false;
   const tagged = files.filter(
-    (file) => textOf(file, field) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
+    (file) => textOf(file, tag) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
   );
   const readings = field === 'genre' ? [...tagged, ...tagged.map(withFormerGenres)].flatMap(withAnyAddedGenre) : tagged;
-  return tagged.length > 0 && !readings.some((file) => replaced.includes(fingerprintOf(file, field)));
+  return tagged.length > 0 && !readings.some((file) => replaced.includes(fingerprintOf(file, tag)));
 }

@@ -6,6 +6,7 @@
 // it may once have been the only one, and two self-titled albums never were one album.
 import type { Album, LibrarySong } from './album-artist-genre.ts';
 import { haveOtherTrackLists } from './grouping/editions.ts';
+import { digitsOf } from './ids-before-edits.ts';
 import { COLUMN } from './table/columns.ts';
 
 function wereOneAlbum(a: Album, b: Album): boolean {
@@ -19,6 +20,10 @@ function wereOneAlbum(a: Album, b: Album): boolean {
   const areNamesakes = shareCell(COLUMN.albumKey);
   return !areNamesakes || shareCell(COLUMN.concertOf) || !haveOtherTrackLists(songs, others);
 }
+
+/** How many of an album's songs had this album id before they were retagged or edited. */
+export const songsFrom = ({ songs }: Album, former: string): number =>
+  [...songs].filter(({ albumTags }) => albumTags.former?.includes(digitsOf(former))).length;
 
 /** @param claimants the albums that claim a former id, starting with the one that the id opens */
 export function halvesAmong(claimants: readonly Album[]): readonly Album[] {

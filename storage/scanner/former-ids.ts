@@ -4,6 +4,7 @@ import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../lib/limits.ts';
 import type { FileDetails } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
+import { digitsOf } from '../library/ids-before-edits.ts';
 import { albumIdOf, artistIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
 
 type Described = Pick<FileDescription, 'tags' | 'details' | 'excerpt'>;
@@ -11,8 +12,6 @@ type Described = Pick<FileDescription, 'tags' | 'details' | 'excerpt'>;
 /** The suffixes that release 0.2 removed from album and artist names to make their ids. These must never change. */
 const RELEASED_DISC = /(?<=.)(?:[\s,:-]+(?:cd|dis[ck])|\s*[([{](?:cd|dis[ck]|disque|disco)) ?#?\d{1,2}[)\]}]*$/i;
 const RELEASED_GUESTS = /[\s([]+(?:feat|ft|featuring)\b\.?.*$/i;
-
-const digitsOf = (id: string): string => id.slice(id.indexOf('-') + 1);
 
 const songArtistsOf = ({ tags: { artist }, details }: Described): readonly string[] =>
   details.artists.length > 0 ? details.artists : [artist.replace(RELEASED_GUESTS, '') || artist];

@@ -52,11 +52,14 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
 
   'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core }) => {
     const picture = cover === undefined ? undefined : await coverFrom(core, cover);
-    return written(core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture })));
+    return core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture }));
   },
 
   'POST /api/corrections/undo': ({ body, who, core }) =>
     core.people(({ corrections }) => corrections.undo(who, body.songs)),
+
+  'POST /api/corrections/revert': ({ body, who, core }) =>
+    core.people(({ corrections }) => corrections.revert(who, body.editedAtMs)),
 };
 
 /** Checks that a cover decodes, and shrinks it to what the web app needs if this computer can.

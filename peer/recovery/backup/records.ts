@@ -57,8 +57,8 @@ export const backupOf = ({ type }: KindRecord): KindBackup => BY_TYPE.get(type) 
 export const isOffering = (record: { readonly type: string }): record is KindRecord =>
   OFFERING_BACKUPS.has(BY_TYPE.get(record.type) as KindBackup);
 
-/** Stations, lookups and libraries belong to the house, and every other record to a person. */
-const HOUSE_TYPES = ['station', 'foundCover', 'wrongCover', 'wrongLyrics', 'library'] as const;
+/** Stations, lookups, libraries and former ids belong to the house, and every other record to a person. */
+const HOUSE_TYPES = ['station', 'foundCover', 'wrongCover', 'wrongLyrics', 'library', 'formerId'] as const;
 export type PersonalRecord = Exclude<KindRecord, { type: (typeof HOUSE_TYPES)[number] }>;
 export const hasOwner = (record: KindRecord): record is PersonalRecord =>
   !HOUSE_TYPES.some((type) => type === record.type);

@@ -3,6 +3,8 @@
 import { ownDiscTitle } from '../../../lib/music/disc-title.ts';
 import type { Contributor, Series } from '../../../lib/music/extended-tags.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
+import type { CorrectedFile } from '../correction.ts';
+import type { FormerId } from '../ids-before-edits.ts';
 import { creditedArtists, isVarious, latinSpelling, VARIOUS_ARTISTS } from '../names.ts';
 import type { ManualGrouping } from '../manual-grouping.ts';
 
@@ -16,6 +18,8 @@ export interface Credit {
   readonly ids?: readonly string[] | undefined;
   /** Artist ids that these songs had before their tags changed, without the `ar-`. */
   readonly former?: readonly string[] | undefined;
+  /** For each of `names`, the ids that it had before edits. */
+  readonly renamed?: readonly (readonly string[])[] | undefined;
 }
 
 export interface AlbumTags extends ManualGrouping {
@@ -75,20 +79,28 @@ function credit(text: string, all: readonly string[], sorts: readonly string[], 
   return { text, names, sorts: forEach(sorts), ids: forEach(ids) };
 }
 
-export function creditOf(description: FileDescription): Credit {
+function withRenames(artists: Credit, role: FormerId['role'], all: readonly FormerId[] = []): Credit {
+  const former = all.filter((each) => each.role === role);
+  if (former.length === 0) return artists;
+  const idsAt = (i: number): string[] => former.flatMap(({ id, position }) => (position === i ? id : [])).sort();
+  return { ...artists, renamed: artists.names.map((_, i) => idsAt(i)) };
+}
+
+export function creditOf(description: CorrectedFile): Credit {
   const { artistSorts, sort, musicBrainz, formerArtists } = description.details;
   const sorts = ifAny(artistSorts) ?? [sort.artist];
-  const artists = credit(description.tags.artist, creditedArtists(description), sorts, musicBrainz.artists);
+  const tagged = credit(description.tags.artist, creditedArtists(description), sorts, musicBrainz.artists);
+  const artists = withRenames(tagged, 'artist', description.formerIds);
   return formerArtists.length > 0 ? { ...artists, former: formerArtists } : artists;
 }
 
 /** The album artist that the tags name, if any. */
-export function albumCreditOf({ tags: { albumArtist }, details }: FileDescription): Credit {
+export function albumCreditOf({ tags: { albumArtist }, details, formerIds }: CorrectedFile): Credit {
   if (albumArtist === '') return NO_CREDIT;
   const sorts = ifAny(details.albumArtistSorts) ?? [details.sort.albumArtist];
   const text = isVarious(albumArtist) ? VARIOUS_ARTISTS : albumArtist;
   const names = text === VARIOUS_ARTISTS ? [text] : (ifAny(details.albumArtists) ?? [text]);
-  return credit(text, names, sorts, details.musicBrainz.albumArtists);
+  return withRenames(credit(text, names, sorts, details.musicBrainz.albumArtists), 'albumArtist', formerIds);
 }
 
 const namesWithRole = (contributors: readonly Contributor[], wanted: string): string[] | undefined =>

@@ -2,7 +2,7 @@
 // half of "Blues (Delta)". Only a known number is a code, either alone or in brackets at the start.
 import type { IAudioMetadata } from 'music-metadata';
 import { broaderGenres } from '../../../lib/music/broader-genres.ts';
-import { isAudiobookGenre } from '../../library/audiobooks.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { cleanText } from './clean-text.ts';
 import type { TagText } from './id3v2-texts.ts';
 

@@ -405,6 +405,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
       await api(name as 'GET /api/status');
   }
   events.abort();
+  const { editedAtMs } = await api('POST /api/corrections/undo', { body: { profile, songs: [song] } });
+  await api('POST /api/corrections/revert', { body: { profile, editedAtMs } });
   await api('POST /api/corrections/undo', { body: { profile, songs: [song] } });
   const coverless = (await api('GET /api/albums')).albums.find(({ cover }) => cover === null)?.id ?? '';
   await peer.core.people(({ lookup }) =>

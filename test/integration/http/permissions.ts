@@ -247,6 +247,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/corrections': ['guest'],
   'POST /api/corrections': ['member', DRY],
   'POST /api/corrections/undo': ['member', DRY],
+  'POST /api/corrections/revert': ['member', DRY],
   'POST /api/albums/:id/cover/reject': ['member', DRY],
   'GET /api/versions/:id': ['guest', ofSong],
   'POST /api/versions/:id/split': ['member', DRY],

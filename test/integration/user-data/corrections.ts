@@ -80,7 +80,7 @@ t.test(
       peer.core.people(({ corrections }) => corrections.undo(bob, ids)),
       { code: 'NOT_FOUND', message: 'bob has no edits to undo here; the edits are by anna' },
     );
-    t.same(await peer.core.people(({ corrections }) => corrections.undo(anna, ids)), {
+    t.has(await peer.core.people(({ corrections }) => corrections.undo(anna, ids)), {
       undone: 6,
       acknowledged: 'local only',
     });

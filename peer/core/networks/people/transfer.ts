@@ -7,6 +7,7 @@ import { declarationOf, type KindWith, registersWhere } from '../../../../lib/us
 import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { CORRECTION_KEY } from '../../../user-data/correction-records.ts';
+import { FORMER_ID_KEY } from '../../../user-data/former-id-records.ts';
 import { clearingOf, DEFAULT_HISTORY, HISTORY } from '../../../user-data/history.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
 import { LOOKUP_SWITCH_KEY } from '../../../user-data/lookup.ts';
@@ -77,10 +78,7 @@ export class Transfer {
 
     const { shown, corrections } = this.#people;
     for (const [id, { text }] of shown.playlists.cover) if (this.takesPlaylist(id)) this.#usedPictures.add(text);
-    for (const fields of corrections.all().values()) {
-      const cover = fields.get('cover');
-      if (cover && this.takesPerson(cover.by)) this.#usedPictures.add(cover.value);
-    }
+    for (const cover of corrections.covers()) if (this.takesPerson(cover.by)) this.#usedPictures.add(cover.value);
   }
 
   static async prepare(options: TransferOptions): Promise<Transfer> {
@@ -254,6 +252,8 @@ export class Transfer {
   }
 
   #carryCorrection(operation: Operation): Operation | undefined {
+    // Anyone's likes may be stored under a former id.
+    if (FORMER_ID_KEY.parse(operation.key)) return operation;
     const corrected = CORRECTION_KEY.parse(operation.key);
     const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
     // Only the winning correction has a known author, so the others go along only when everyone's data does.

@@ -1,5 +1,6 @@
 // The library and the navigation of the web app. Each part also runs on its own.
 import './app-parts/book-or-music.ts';
+import './app-parts/edit-info.ts';
 import './app-parts/library-pages.ts';
 import './app-parts/your-library.ts';
 import './app-parts/own-playlists.ts';

@@ -2,7 +2,7 @@
 import { common } from './common.ts';
 import { plural } from './intl.ts';
 
-type Field = 'album' | 'artist' | 'cover' | 'genre' | 'title' | 'track' | 'year';
+type Field = 'album' | 'albumArtist' | 'artist' | 'cover' | 'disc' | 'genre' | 'title' | 'track' | 'year';
 
 export const lists = {
   order: 'Sort by',
@@ -103,15 +103,17 @@ export const correctPage = {
   onlySong: (title: string): string => `Only “${title}”`,
   fields: {
     album: 'Album',
+    albumArtist: 'Album artist',
     artist: 'Artist',
     cover: 'Cover',
+    disc: 'Disc',
     genre: 'Genre',
     title: 'Title',
     track: 'Track',
     year: 'Year',
   } as Readonly<Record<Field, string>>,
-  fieldOf: (field: 'title' | 'track', song: string): string =>
-    field === 'title' ? `Title of “${song}”` : `Track number of “${song}”`,
+  fieldOf: (field: 'title' | 'artist' | 'track', song: string): string =>
+    `${{ title: 'Title', artist: 'Artist', track: 'Track number' }[field]} of “${song}”`,
   isBook: 'This is an audiobook or podcast',
   different: 'Multiple values',
   numberOnly: 'Enter a number with up to four digits',
@@ -119,7 +121,7 @@ export const correctPage = {
   otherCover: 'Change cover',
   newCover: 'New cover',
   noPicture: 'This image can’t be used. Choose a JPEG, PNG or WebP file.',
-  titles: (songs: number): string => `Titles and track numbers (${songs})`,
+  titles: (songs: number): string => `Titles, artists and track numbers (${songs})`,
   save: (songs: number): string => plural(songs, { one: 'Save', other: `Save ${common.songs(songs)}` }),
   saved: (songs: number): string => plural(songs, { one: 'Song updated', other: `${common.songs(songs)} updated` }),
   takenBack: 'Your edits were removed',

@@ -1,8 +1,7 @@
 // Edits of song tags, and reverting them.
 import type { CorrectionsJson } from '../../../lib/api/corrections.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { api, base64Of, type BodyOf, inGroups, urlOf } from '../../api/client.ts';
-import { fetchWithFailover } from '../../api/machines.ts';
+import { api, type BodyOf, inGroups } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 
 /** Corrected tags. Numbers are 0 for none, and the cover is in base64. */
@@ -14,34 +13,25 @@ export type Correction = CorrectionsJson['corrections'][number];
 export const idsOf = (songs: readonly SongJson[]): string[] =>
   songs.flatMap((song) => [song.id, ...(song.versions ?? [])]);
 
-export async function correctTags(ids: readonly string[], tags: Tags): Promise<void> {
+/** The times that identify the requests of one change. */
+export type Edits = number[];
+
+/** @param edits gets each request's time, also if a later one fails */
+export async function correctTags(ids: readonly string[], tags: Tags, edits: Edits): Promise<void> {
   for (const songs of inGroups(ids))
-    await api('POST /api/corrections', { body: { profile: profile.value, songs, ...tags } });
+    edits.push((await api('POST /api/corrections', { body: { profile: profile.value, songs, ...tags } })).editedAtMs);
 }
 
-/** Reverts all of this person's corrections of these songs. */
-export async function revertCorrections(ids: readonly string[]): Promise<void> {
+/** Removes all of this person's corrections of these songs. */
+export async function removeCorrections(ids: readonly string[]): Promise<Edits> {
+  const edits: Edits = [];
   for (const songs of inGroups(ids))
-    await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } });
+    edits.push((await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } })).editedAtMs);
+  return edits;
 }
 
-/** Reapplies corrections that were reverted. */
-export async function correctAgain(before: readonly Correction[]): Promise<void> {
-  const songsOf = new Map<string, string[]>();
-  for (const { songId, fields } of before) {
-    const tags = JSON.stringify(Object.fromEntries(fields.map(({ field, value }) => [field, value])));
-    songsOf.set(tags, [...(songsOf.get(tags) ?? []), songId]);
-  }
-  for (const [text, songs] of songsOf) {
-    const tags = JSON.parse(text) as Tags;
-    const url = tags.cover === undefined ? undefined : urlOf('GET /api/covers/:id', { params: { id: tags.cover } });
-    const picture = url === undefined ? undefined : await (await fetchWithFailover(url)).blob();
-    await correctTags(songs, { ...tags, ...(picture && { cover: await base64Of(picture) }) });
-  }
-}
-
-/** Undoes an edit: reverts this person's corrections of some songs, and reapplies the earlier ones. */
-export async function restore(ids: readonly string[], before: readonly Correction[]): Promise<void> {
-  await revertCorrections(ids);
-  await correctAgain(before);
+/** Restores exactly what these requests replaced. */
+export async function revert(edits: Edits): Promise<void> {
+  for (const editedAtMs of edits.toReversed())
+    await api('POST /api/corrections/revert', { body: { profile: profile.value, editedAtMs } });
 }

@@ -17,12 +17,12 @@ import './correct-sheet.css';
 import { CorrectedBefore } from './corrected-before.tsx';
 import {
   type Correction,
-  correctAgain,
   correctTags,
+  type Edits,
   idsOf,
-  restore,
+  removeCorrections,
+  revert,
   type Tags,
-  revertCorrections,
 } from '../../state/library/corrections.ts';
 import { CoverField } from './cover-field.tsx';
 
@@ -30,12 +30,28 @@ type Field = Exclude<keyof Tags, 'cover'>;
 /** The text that was typed into each field. Untouched fields are missing. */
 type Typed = Readonly<Partial<Record<Field, string>>>;
 
-const NUMERIC_FIELDS: readonly Field[] = ['track', 'year'];
-const FIELDS_OF_ONE_SONG: readonly Field[] = ['title', 'artist', 'album', 'track', 'year', 'genre'];
-const FIELDS_OF_SEVERAL_SONGS: readonly Field[] = ['album', 'artist', 'year', 'genre'];
+const NUMERIC_FIELDS: readonly Field[] = ['disc', 'track', 'year'];
+const FIELDS_OF_ONE_SONG: readonly Field[] = [
+  'title',
+  'artist',
+  'album',
+  'albumArtist',
+  'disc',
+  'track',
+  'year',
+  'genre',
+];
+const FIELDS_OF_SEVERAL_SONGS: readonly Field[] = ['artist', 'album', 'albumArtist', 'disc', 'year', 'genre'];
+/** The songs' own artists follow the album's where they are the same, and are listed with the titles. */
+const FIELDS_OF_ALBUM: readonly Field[] = ['album', 'albumArtist', 'disc', 'year', 'genre'];
 
-const textOf = (song: SongJson, field: Field): string =>
-  field === 'genre' ? song.genre.join(', ') : String(song[field] || '');
+const FIELDS_OF_EACH_SONG = ['track', 'title', 'artist'] as const;
+
+function textOf(song: SongJson, field: Field): string {
+  // Without a tag, the album's artist is inferred from its songs.
+  if (field === 'albumArtist') return song.albumArtist || (song.albumArtists?.[0]?.name ?? '');
+  return field === 'genre' ? song.genre.join(', ') : String(song[field] || '');
+}
 
 /** The value that all songs share; undefined if they differ. */
 function sharedBy(songs: readonly SongJson[], field: Field): string | undefined {
@@ -95,12 +111,13 @@ function saveErrorOf(error: unknown): string {
 
 interface FormProps {
   readonly songs: readonly (SongJson | TrackJson)[];
+  readonly fields: readonly Field[];
   /** The corrections that these songs already have. */
   readonly earlier: readonly Correction[];
 }
 
 /** The form for these songs. It saves only the fields that were changed. */
-function CorrectForm({ songs, earlier }: FormProps) {
+function CorrectForm({ songs, fields, earlier }: FormProps) {
   const [first] = songs;
   const typed = useSignal<Typed>({});
   const typedBySong = useSignal<Readonly<Record<string, Typed>>>({});
@@ -108,6 +125,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
   const errorText = useSignal<string | undefined>(undefined);
   const isSaving = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
+  const { current: edits } = useRef<Edits>([]);
 
   if (first === undefined) return null;
   const ids = idsOf(songs);
@@ -148,17 +166,17 @@ function CorrectForm({ songs, earlier }: FormProps) {
     attempt(async () => {
       const cover = picture.value && (await base64Of(picture.value));
       if (Object.keys(sharedChanges).length > 0 || cover !== undefined)
-        await correctTags(ids, { ...sharedChanges, ...(cover !== undefined && { cover }) });
-      for (const { song, tags } of changesBySong) await correctTags(idsOf([song]), tags);
+        await correctTags(ids, { ...sharedChanges, ...(cover !== undefined && { cover }) }, edits);
+      for (const { song, tags } of changesBySong) await correctTags(idsOf([song]), tags, edits);
       close();
-      showToast(words.saved(songs.length), () => restore(ids, earlier));
+      showToast(words.saved(songs.length), () => revert(edits));
     });
 
   const undo = (songIds: readonly string[]): Promise<void> =>
     attempt(async () => {
-      await revertCorrections(songIds);
+      const removal = await removeCorrections(songIds);
       close();
-      showToast(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => songIds.includes(songId))));
+      showToast(words.takenBack, () => revert(removal));
     });
 
   return (
@@ -172,7 +190,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
     >
       <CoverField song={first} picture={picture.value} onChoose={(file) => (picture.value = file)} />
       <div>
-        {(songs.length === 1 ? FIELDS_OF_ONE_SONG : FIELDS_OF_SEVERAL_SONGS).map((field) => {
+        {fields.map((field) => {
           const before = sharedBy(songs, field);
           const text = typed.value[field];
           return (
@@ -211,7 +229,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
                   });
                 return (
                   <li key={song.id} class="correct-title">
-                    {(['track', 'title'] as const).map((field) => (
+                    {FIELDS_OF_EACH_SONG.map((field) => (
                       <TagField
                         key={field}
                         field={field}
@@ -249,8 +267,8 @@ function CorrectForm({ songs, earlier }: FormProps) {
 function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
   const single = songs.length === 1 ? songs[0] : undefined;
   const isWholeAlbum = useSignal(false);
-  const album = useQuery('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
-    .value.value;
+  const id = songs.every(({ albumId }) => albumId === songs[0]?.albumId) ? songs[0]?.albumId : undefined;
+  const album = useQuery('GET /api/albums/:id', id == null ? null : { params: { id } }).value.value;
   const corrections = useQuery('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
 
   // The album's track is used if there is one, because it lists the song's other encodings, which are corrected too.
@@ -258,6 +276,11 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
   const songsToCorrect =
     isWholeAlbum.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;
   const ids = new Set(idsOf(songsToCorrect));
+  // Until the album has loaded, its form is the likelier one.
+  const isAlbum = id != null && (album?.tracks.every((each) => ids.has(each.id)) ?? true);
+  const artist = sharedBy(songsToCorrect, 'artist');
+  const hasOtherArtist = artist !== undefined && artist !== sharedBy(songsToCorrect, 'albumArtist');
+  const fieldsOfSeveral = isAlbum && !hasOtherArtist ? FIELDS_OF_ALBUM : FIELDS_OF_SEVERAL_SONGS;
 
   return (
     <Sheet title={words.title} isWide onClose={closeSheet}>
@@ -282,6 +305,7 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
       <CorrectForm
         key={String(isWholeAlbum.value)}
         songs={songsToCorrect}
+        fields={songsToCorrect.length === 1 ? FIELDS_OF_ONE_SONG : fieldsOfSeveral}
         earlier={corrections.filter(({ songId }) => ids.has(songId))}
       />
     </Sheet>

@@ -264,6 +264,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'restoreAlarm',
       'returnWithPhone',
       'hideMusic',
+      'editAlbumArtist',
       'unhideMusic',
       ...MARKS,
       'addToPlaylistLate',

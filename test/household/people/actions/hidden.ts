@@ -1,8 +1,8 @@
-// Hiding and unhiding albums and genres. Each song of the shelf has an album and a genre of its own name.
+// Hiding, editing and unhiding albums and genres. Each song of the shelf has an album and a genre of its own name.
 import { action, withEach, type World } from '../../action.ts';
 import { actAs, type Actor, peopleWho, profileOf, subject } from '../actors.ts';
 import { type Item, labelOf } from '../model.ts';
-import { SONGS } from '../shelf.ts';
+import { songIdOf, SONGS } from '../shelf.ts';
 
 type Choice = Actor & { readonly song: string };
 
@@ -21,6 +21,13 @@ export async function hideMusic(world: World, choice: Choice): Promise<void> {
   for (const kind of KINDS) world.model.people.addItem(profileOf(world.model, choice), { kind, name: choice.song });
 }
 
+const withHiddenSongs = (model: World['model']): Choice[] =>
+  withEach(peopleWho(model), 'song', (actor) =>
+    [...profileOf(model, actor).items.values()].flatMap(({ kind, name, state }) =>
+      kind === 'hidden genre' && state === 'kept' ? name : [],
+    ),
+  );
+
 export const HIDDEN_ACTIONS = {
   hideMusic: action({
     weight: 0,
@@ -29,14 +36,22 @@ export const HIDDEN_ACTIONS = {
     run: hideMusic,
   }),
 
+  // Each edit gives the album a new id, which its hidden mark has to follow.
+  editAlbumArtist: action({
+    weight: 0,
+    choices: withHiddenSongs,
+    tell: (choice) => `${subject(choice)} edits the album artist of "${choice.song}" twice.`,
+    async run(world, choice) {
+      const visitor = await actAs(world, choice);
+      const songs = [await songIdOf(world, choice.computer, choice.song)];
+      for (const albumArtist of ['The Loggers', 'The Rangers'])
+        await visitor.api('POST /api/corrections', { body: { profile: choice.name, songs, albumArtist } });
+    },
+  }),
+
   unhideMusic: action({
     weight: 0,
-    choices: (model) =>
-      withEach(peopleWho(model), 'song', (actor) =>
-        [...profileOf(model, actor).items.values()].flatMap(({ kind, name, state }) =>
-          kind === 'hidden genre' && state === 'kept' ? name : [],
-        ),
-      ),
+    choices: withHiddenSongs,
     tell: (choice) => `${subject(choice)} unhides the album and the genre "${choice.song}".`,
     async run(world, choice) {
       await setHidden(world, choice, false);

@@ -170,12 +170,15 @@ appTest('a download follows a rename, and frees its paused song', async (t, watc
   t.strictSame(...(await eventually(names, ['Pantry'])));
   await page.locator('.downloads').getByRole('button', { name: 'Pause' }).click();
 
+  // The download now has an id that the files never gave it, and misses the next rename.
+  await page.goto('about:blank');
+  await rename('Larder');
   await page.goto(album);
   await page
     .locator('.actions')
     .getByRole('link', { name: /^Downloaded/ })
     .click();
-  await press(page, 'Remove download of Pantry');
+  await press(page, 'Remove download of Larder');
   await sees(page, /^0 MB on this device/);
   await page.locator('.player').getByRole('button', { name: 'Play', exact: true }).click();
   await heardTo(page, 3);

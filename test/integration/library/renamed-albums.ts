@@ -7,7 +7,7 @@ import { songsOf } from '../../fixtures/whole-peer.ts';
 
 const profile = 'Anna';
 
-t.test('what refers to an album follows its rename', async (t) => {
+t.test('what refers to an album or artist follows its renames', async (t) => {
   const { peer, client, data, add, skipTo, playing } = await alarmHouse(t, 1);
   const songNow = async () => (await songsOf(peer))[0]!;
   const before = await songNow();
@@ -18,14 +18,21 @@ t.test('what refers to an album follows its rename', async (t) => {
   await client.api('POST /api/pins/collections', { body: { kind: 'album', id: before.albumId!, pinned: true } });
   const alarm = await add({ music: `album:${before.albumId}` });
 
+  const other = { ...params, id: 'b'.repeat(32) };
+  const artistSource = { name: 'Before', href: `/artists/${before.artists![0]!.id}` };
+  await client.api('POST /api/queues/:person/:id', { params: other, body: { songs, source: artistSource } });
+
+  await client.api('POST /api/corrections', { body: { profile, songs, album: 'Dusk', artist: 'Night Owls' } });
   await client.api('POST /api/corrections', { body: { profile, songs, album: 'Dawn', artist: 'Early Birds' } });
   await eventually('the edit shows', async () => (await songNow()).album === 'Dawn');
-  const { albumId } = await songNow();
+  const { albumId, artists } = await songNow();
+  const artist = { name: 'Early Birds', href: `/artists/${artists![0]!.id}` };
   const album = { name: 'Dawn', href: `/albums/${albumId}` };
   t.not(albumId, before.albumId);
 
   t.has((await client.api('GET /api/queues/:person/:id/entries', { params })).source, album);
-  t.has((await client.api('GET /api/history/recent', { query: { profile } })).sources, [album]);
+  t.has((await client.api('GET /api/queues/:person/:id/entries', { params: other })).source, artist);
+  t.has((await client.api('GET /api/history/recent', { query: { profile } })).sources, [artist, album]);
 
   t.has(await client.api('GET /api/pins/collections'), [{ id: albumId, name: 'Dawn' }]);
   t.match(await quickly('unpin', '--album', 'dawn', '--data', data), { code: 0, stdout: /No longer keeping.*Dawn/ });

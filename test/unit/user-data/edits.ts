@@ -4,6 +4,7 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { correctionsOf, merged } from '../../../peer/library/versions.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { correctionBackup } from '../../../peer/user-data/correction-backup.ts';
 import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
 import type { Edit } from '../../../peer/user-data/edit-plan.ts';
 import { albumIdOf, artistIdOf } from '../../../storage/library/names.ts';
@@ -192,4 +193,26 @@ t.test("taking back an edit leaves another person's later edit alone", async (t)
   await edit(all, { title: 'Storm' }, ben);
   await after(corrections.revert(anna, editedAtMs));
   t.strictSame([track(all[0]!).title, track(all[0]!).year], ['Storm', 0]);
+});
+
+t.test("a like follows an edit that another computer's later edit replaced unseen", async (t) => {
+  const files = album(['Ida', 'Ida']);
+  const { all, edit, after, receive, people } = house(t, files);
+  const laptop = editingComputer(t, files, 'b'.repeat(32) as PeerId);
+  await edit(all, { album: 'Rushes' });
+  await people.stars.star(anna, [{ what: 'album', id: albumIdOf('Ida', 'Rushes'), name: 'Rushes' }]);
+
+  await laptop.after(laptop.people.corrections.correct(ben, all, { albumArtist: 'Eda' }));
+  await after(receive(laptop.store.all()));
+  t.match(people.stars.albumsOf(anna.profile), { length: 1, 0: { id: albumIdOf('Eda', 'Rushes') } });
+});
+
+t.test('the fields that 0.9 would refuse in a backup have lines of their own', async (t) => {
+  const { all, edit, people } = house(t, album(['Ida', 'Ida']));
+  await edit(all, { albumArtist: 'Eda', disc: 2 });
+  const lines = [...(correctionBackup.export({ people } as never) as Iterable<{ type: string; field?: string }>)];
+  t.strictSame(
+    new Set(lines.map(({ type, field = '' }) => `${type} ${field}`.trim())),
+    new Set(['albumEdit albumArtist', 'edit artist', 'albumEdit disc', 'formerId']),
+  );
 });

@@ -78,6 +78,13 @@ appTest('Liked Songs and listening history', async (t, watch) => {
     await page.locator('.playlist-head').getByRole('button', { name: 'Play', exact: true }).click();
     await shows(page, 'Kettle');
   });
+
+  await t.test('Undo brings back a song that was unliked by mistake', async () => {
+    await page.getByRole('main').getByRole('button', { name: 'Like Kettle' }).click();
+    await lists(['Driftwood']);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await lists(['Kettle', 'Driftwood']);
+  });
 });
 
 appTest('Most played opens on the month of the last play, or on all time if that was long ago', async (t, watch) => {

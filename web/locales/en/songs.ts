@@ -3,6 +3,7 @@ import { common } from './common.ts';
 import { plural } from './intl.ts';
 
 export const marks = {
+  unliked: 'Removed from Liked Songs',
   hidden: (songs: number): string => plural(songs, { one: 'Song hidden', other: `${common.songs(songs)} hidden` }),
   hide: {
     album: 'Hide album',

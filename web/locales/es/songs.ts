@@ -3,6 +3,7 @@ import { common } from './common.ts';
 import { plural } from './intl.ts';
 
 export const marks: Texts['marks'] = {
+  unliked: 'Se ha quitado de tus «Me gusta»',
   hidden: (songs: number): string => plural(songs, { one: 'Canción oculta', other: `${common.songs(songs)} ocultas` }),
   hide: {
     album: 'Ocultar álbum',

@@ -23,6 +23,11 @@ appTest('a playlist is filled, changed and undone, and is the same on the other 
   }
   await page.keyboard.press('Escape');
   await has('Kettle', 'Driftwood', 'Low Tide');
+  await page.locator('.item', { hasText: 'Kettle' }).getByRole('button', { name: 'More options' }).click();
+  await page.getByRole('menu').waitFor();
+  const heights = await page.locator('.menu kbd').evaluateAll((keys) => keys.map((key) => key.clientHeight));
+  t.equal(new Set(heights).size, 1, 'a long label in the menu doesn’t break the name of its key');
+  await page.keyboard.press('Escape');
   await page.locator('.item', { hasText: 'Low Tide' }).focus();
   await page.keyboard.press('Alt+ArrowUp');
   await page.keyboard.press('Alt+ArrowUp');

@@ -46,7 +46,8 @@ export async function add(body: Named, options: Options): Promise<void> {
   const client = await connect(options);
   const written = await client.api('POST /api/stations', { body });
   const { listedAs } = written;
-  tellWritten(options, written, printable(listedAs ? `Already listed as ${listedAs}` : `Saved ${body.name}`));
+  if (listedAs && !options.json) return void process.stdout.write(`${printable(`Already listed as ${listedAs}`)}\n`);
+  tellWritten(options, written, printable(`Saved ${body.name}`));
 }
 
 export async function importFile(path: string, options: Options): Promise<void> {

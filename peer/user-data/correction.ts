@@ -6,6 +6,7 @@ import type { SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
+import { Album } from '../../storage/library/album-artist-genre.ts';
 import type { CorrectionOrigin } from '../../storage/library/correction.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { piecesOf } from './base/chosen-cover.ts';
@@ -71,7 +72,10 @@ class CorrectionsOfPeople extends CorrectionReader {
       const plan = planEdit(songs, edit, {
         trackOf: (song) => recordings.playable(recordings.trackOf(song)),
         correctionOf: (song) => this.of(recordings.correctionScope(song)),
-        currentAlbumId: (id) => this.writer.albumOrArtist(id)?.id,
+        albumOf: (id) => {
+          const found = this.writer.albumOrArtist(id);
+          return found instanceof Album ? found : undefined;
+        },
       });
 
       const outcomes: Outcome[] = [];

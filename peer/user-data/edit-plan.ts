@@ -4,14 +4,17 @@
 // 1. A song whose artist is edited stays on its album, because the edit records the album's artist.
 // 2. Once the album's artist has been replaced in all their songs, the album gets the new artist too. That may take
 //    several edits.
-// 3. A new album artist for a whole album also replaces the old one in the songs' credits, and leaves guests alone.
+// 3. A new album artist for a whole album also replaces the old one in the songs' credits, and leaves guests alone. That
+//    may take several edits too, because a request holds only so many songs.
 // 4. An album that only its year and track numbers hold together (scattered-albums.ts) gets its artist written down.
+// 5. A song that gets the name of an album by its own artist joins that album, if its album artist has none of that name.
 import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { plainName, splitDisc } from '../../lib/music/names.ts';
 import type { Album, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Correction } from '../../storage/library/correction.ts';
+import { ownAlbumCredit } from '../../storage/library/grouping/folder-album.ts';
 import { isInMergedAlbum } from '../../storage/library/grouping/versions.ts';
 import { albumIdOf, isVarious } from '../../storage/library/names.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
@@ -27,8 +30,8 @@ export interface EditContext {
   /** The listed track for any id of a song. */
   readonly trackOf: (song: SongId) => LibrarySong | undefined;
   readonly correctionOf: (song: SongId) => Correction | undefined;
-  /** The current id of the album that has or had an id. */
-  readonly currentAlbumId: (id: string) => string | undefined;
+  /** The album that has or had an id. */
+  readonly albumOf: (id: string) => Album | undefined;
 }
 
 /** The edited songs of one album. */
@@ -69,19 +72,53 @@ function renamesAlbumArtist(
   return 2 * renamed.length > all.length;
 }
 
-/** Whether a new album artist is a correction of the old one's name. If the songs join another album or become a
- *  compilation, they are still by the same artist. */
-function isCorrectedName(albumArtist: string, edit: Edit, { album, songs }: Selection, context: EditContext): boolean {
-  if (albumArtist === '' || isVarious(albumArtist) || songs.size < Math.max(2, album.songs.size)) return false;
-  const joined = context.currentAlbumId(albumIdOf(albumArtist, edit.album ?? album.name));
-  return joined === undefined || joined === album.id;
+/** The songs whose credits follow a new album artist, because it corrects the old one's name. They include those that
+ *  earlier edits have taken ahead. If the songs join another album or become a compilation, they are still by the same
+ *  artist. */
+function songsToRecredit(
+  albumArtist: string,
+  edit: Edit,
+  { album, songs }: Selection,
+  context: EditContext,
+): readonly LibrarySong[] {
+  if (albumArtist === '' || isVarious(albumArtist)) return [];
+  const hasNewArtist = (song: LibrarySong): boolean => context.correctionOf(song.id)?.albumArtist === albumArtist;
+  if (![...album.songs].every((song) => songs.has(song) || hasNewArtist(song))) return [];
+
+  const joined = context.albumOf(albumIdOf(albumArtist, edit.album ?? album.name));
+  const others = joined === undefined || joined.id === album.id ? [] : [...joined.songs];
+
+  const originOf = (song: LibrarySong): string => keptAlbumArtistOf(song, context.correctionOf(song.id));
+  const origin = originOf([...songs][0] as LibrarySong);
+  const wentAhead = others.every((song) => hasNewArtist(song) && originOf(song) === origin);
+  return wentAhead && album.songs.size + others.length > 1 ? [...album.songs, ...others] : [];
 }
 
-/** A song's credit with its album's artist replaced. Undefined if it doesn't name them. */
-function creditWith(artist: string, song: LibrarySong): string | undefined {
-  const { credit, albumCredit } = song;
-  if (isByAlbumArtist(song)) return artist;
-  const name = credit.names.find((each) => isSameName(each, albumCredit.text));
+/** The name that a new album artist replaces. A podcast takes the artist of most of its episodes, so it may have the new
+ *  name already while the last ones still have the old. */
+function replacedArtistOf(albumArtist: string, { album, songs }: Selection): string {
+  const first = [...songs][0] as LibrarySong;
+  if (first.albumCredit.text !== albumArtist) return first.albumCredit.text;
+  const own = ownAlbumCredit(first).text;
+  const credited = [...album.songs].filter(({ credit }) => isSameName(credit.text, own));
+  return 2 * credited.length > album.songs.size ? own : albumArtist;
+}
+
+/** The artist of the album that songs join under a new album name, if that is their own artist and not their album's. */
+function joinedArtistOf(name: string, { album, songs }: Selection, context: EditContext): string | undefined {
+  const { credit, albumCredit } = [...songs][0] as LibrarySong;
+  const isOtherAlbumOf = (artist: string): boolean => {
+    const id = albumIdOf(artist, splitDisc(name).album);
+    return id !== album.id && context.albumOf(id)?.id === id;
+  };
+  const isByOneArtist = [...songs].every((song) => isSameName(song.credit.text, credit.text));
+  return isByOneArtist && isOtherAlbumOf(credit.text) && !isOtherAlbumOf(albumCredit.text) ? credit.text : undefined;
+}
+
+/** A song's credit with one artist replaced. Undefined if it doesn't name them. */
+function creditWith({ credit }: LibrarySong, { old, artist }: { old: string; artist: string }): string | undefined {
+  if (isSameName(credit.text, old)) return artist;
+  const name = credit.names.find((each) => isSameName(each, old));
   const text = name && credit.text.includes(name) ? credit.text.replace(name, () => artist) : undefined;
   return text !== undefined && text.length <= TAG_CHARACTERS_MAX ? text : undefined;
 }
@@ -99,18 +136,24 @@ function planForAlbum(edit: Edit, selection: Selection, context: EditContext): M
     add(song, losesDisc ? { disc, ...edit } : edit);
   }
 
+  const isMoving = edit.album !== undefined && !isSameName(splitDisc(edit.album).album, album.name);
   if (artist !== undefined && albumArtist === undefined) {
-    const isMoving = edit.album !== undefined && !isSameName(splitDisc(edit.album).album, album.name);
     const all = isMoving ? [...songs] : [...album.songs];
     if (edit.album !== '' && renamesAlbumArtist(artist, { songs, all }, context))
       for (const song of all) add(song, { albumArtist: artist });
   }
 
-  if (artist === undefined && albumArtist !== undefined && isCorrectedName(albumArtist, edit, selection, context)) {
-    for (const song of songs) {
-      const credit = creditWith(albumArtist, song);
+  if (artist === undefined && albumArtist !== undefined) {
+    const old = replacedArtistOf(albumArtist, selection);
+    for (const song of songsToRecredit(albumArtist, edit, selection, context)) {
+      const credit = creditWith(song, { old, artist: albumArtist });
       if (credit !== undefined) add(song, { artist: credit });
     }
+  }
+
+  if (artist === undefined && albumArtist === undefined && isMoving && edit.album) {
+    const joinedArtist = joinedArtistOf(edit.album, selection, context);
+    if (joinedArtist !== undefined) for (const song of songs) add(song, { albumArtist: joinedArtist });
   }
 
   if ([...album.songs].some((song) => song.cell(COLUMN.joinedAlbum) !== 0))
@@ -130,7 +173,8 @@ export function planEdit(songs: readonly SongId[], edit: Edit, context: EditCont
     const idsByTrack = groupBy(ids, (id) => context.trackOf(id) as LibrarySong);
     for (const [track, fields] of planForAlbum(edit, { album, songs: new Set(idsByTrack.keys()) }, context)) {
       const keptAlbumArtist = keptAlbumArtistOf(track, context.correctionOf(track.id));
-      for (const id of idsByTrack.get(track) ?? [track.id]) plan.set(id, { ...fields, keptAlbumArtist });
+      for (const id of idsByTrack.get(track) ?? [track.id])
+        plan.set(id, { ...plan.get(id), ...fields, keptAlbumArtist });
     }
   }
   return plan;

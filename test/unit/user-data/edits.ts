@@ -39,6 +39,29 @@ t.test("a new album artist replaces the old one in the songs' credits, and guest
   t.strictSame(track(all[4]!).credit.names, ['Ida Marsh', 'Kit']);
 });
 
+t.test("the songs' credits follow an album artist that takes several requests", async (t) => {
+  const { all, edit, undo, albums, people } = house(t, WITH_GUESTS);
+  await people.stars.star(anna, [{ what: 'artist', id: artistIdOf('Ida Mash'), name: 'Ida Mash' }]);
+  const original = albums();
+  for (const name of ['Ida Marsh', 'Ida March']) {
+    for (const songs of [all.slice(0, 2), all.slice(2, 4), all.slice(4)]) await edit(songs, { albumArtist: name });
+    t.strictSame(albums(), [`${name} - Reeds: ${name}, ${name}, ${name}, Bo Tamm, ${name} & Kit`]);
+    t.match(people.stars.artistsOf(anna.profile), { length: 1, 0: { name } });
+  }
+  for (const songs of [all.slice(0, 2), all.slice(2, 4), all.slice(4)]) await undo(songs);
+  t.strictSame(albums(), original);
+});
+
+for (const albumArtist of ['Hst', ''])
+  t.test(
+    `episodes ${albumArtist ? 'with' : 'without'} an album artist tag follow it over several requests`,
+    async (t) => {
+      const { all, edit, albums } = house(t, album(Array(8).fill('Hst'), { albumArtist, genre: ['Podcast'] }));
+      for (let i = 0; i < all.length; i += 2) await edit(all.slice(i, i + 2), { albumArtist: 'Host' });
+      t.strictSame(albums(), [`Host - Reeds: ${Array(8).fill('Host').join(', ')}`]);
+    },
+  );
+
 t.test('songs keep their artists when they become a compilation, leave one, or join another album', async (t) => {
   const strays = album(['Bo', 'Bo'], { albumArtist: 'Bo', folder: 'strays', disc: 2 });
   const { all, edit, albums } = house(t, [...strays, ...album(['Ida', 'Ida'], { albumArtist: 'Ida', disc: 1 })]);
@@ -69,9 +92,15 @@ for (const albumArtist of ['Ida', ''])
 
 t.test('a song that gets another artist and album joins that album', async (t) => {
   const other = file('other', { artist: 'Bo', albumArtist: 'Bo', album: 'Dunes', track: 9 });
-  const { all, edit, albums } = house(t, [...album(['Ida', 'Ida', 'Ida'], { albumArtist: 'Ida' }), other]);
-  await edit([all[0]!], { artist: 'Bo', album: 'Dunes' });
-  t.strictSame(albums(), ['Bo - Dunes: Bo, Bo', 'Ida - Reeds: Ida, Ida']);
+  const { all, edit, undo, albums } = house(t, [...album(['Ida', 'Ida', 'Ida'], { albumArtist: 'Ida' }), other]);
+  const artist = { artist: 'Bo' };
+  const name = { album: 'Dunes' };
+  for (const steps of [[{ ...artist, ...name }], [artist, name], [name, artist]]) {
+    for (const fields of steps) await edit([all[0]!], fields);
+    t.strictSame(albums(), ['Bo - Dunes: Bo, Bo', 'Ida - Reeds: Ida, Ida']);
+    await undo([all[0]!]);
+    t.strictSame(albums(), ['Ida - Reeds: Ida, Ida, Ida', 'Bo - Dunes: Bo']);
+  }
 });
 
 t.test("an untagged album stays whole when one song gets an artist, and a compilation's tag stays", async (t) => {

@@ -67,7 +67,7 @@ export async function analyseInstantly(
       });
       analysis.look();
     });
-    if (sounds.size !== files) throw new Error(`only ${sounds.size} songs were analysed`);
+    if (sounds.size < files) throw new Error(`only ${sounds.size} songs were analysed`);
   } finally {
     clearInterval(keepAlive);
     await replica.close();

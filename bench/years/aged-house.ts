@@ -30,14 +30,14 @@ const ALBUMS_PER_ARTIST = 4;
 const PER_YEAR = { plays: 50_000, playlists: 50, likes: 1_000 };
 const DAY_MS = 24 * 60 * 60_000;
 const YEAR_MS = 365 * DAY_MS;
-const TODAY_MS = Date.now() - (Date.now() % DAY_MS);
+export const TODAY_MS = Date.now() - (Date.now() % DAY_MS);
 
 const WORDS =
   `${SEARCH_WORD} night blue golden summer heart road light winter city ocean fire quiet morning paper silver
   garden dream rain shadow north electric slow wild home dance stone glass moon train velvet harbour`.split(/\s+/);
 const GENRES = ['Rock', 'Pop', 'Jazz', 'Electronic', 'Folk', 'Classical', 'Hip-Hop', 'Soul', 'Blues', 'Metal'];
 
-const SMART_RULES: readonly object[] = [
+export const SMART_RULES: readonly object[] = [
   {
     all: [{ field: 'plays', op: 'moreThan', value: 2 }],
     order: [{ by: 'plays', descending: true }],
@@ -167,8 +167,10 @@ export async function writeLibrary(
 }
 
 /** Writes the backup of a house of this age, which may be a fraction of a year. */
-export function writeBackup(path: string, library: readonly Song[], years: number): void {
-  const records = [...recordsOf(library, years)];
+export const writeBackup = (path: string, library: readonly Song[], years: number): void =>
+  writeRecords(path, [...recordsOf(library, years)]);
+
+export function writeRecords(path: string, records: readonly object[]): void {
   const header = { format: 'spotify-peer-backup', version: 1, createdAtMs: TODAY_MS };
   const lines = [header, ...records, { type: 'end', records: records.length }];
   writeFileSync(path, gzipSync(lines.map((line) => `${JSON.stringify(line)}\n`).join(''), { level: 1 }));

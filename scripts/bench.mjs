@@ -13,6 +13,7 @@ const all = [
   'backup-disk',
   'copying/copying',
   'scale',
+  'sweep',
   'idle',
   'idle-abroad',
   'paces/paces',

@@ -39,6 +39,12 @@ export const cpuMs = (process: Measured): number =>
       .reduce((sum, ticks) => sum + Number(ticks) * TICK_MS, 0),
   );
 
+/** Exact to a microsecond, but without child processes and threads that have ended. */
+export const threadsCpuMs = ({ pid = 0 }: Measured): number =>
+  readdirSync(`/proc/${pid}/task`)
+    .map((task) => unlessEnded(() => Number.parseInt(readFileSync(`/proc/${pid}/task/${task}/schedstat`, 'utf8')), 0))
+    .reduce((sum, nanoseconds) => sum + nanoseconds / 1e6, 0);
+
 export const privateMiB = (process: Measured): number => total(process, 'status', field('RssAnon')) / 1_024;
 
 /** The bytes that the process has read, whether from a disk or from the page cache. */

@@ -73,7 +73,8 @@ function* userData(library: readonly Song[]): Generator<object> {
   const profile = LISTENER.toLowerCase();
   const someTime = (): number => TODAY_MS - Math.floor(random() * HISTORY_MS);
   // As after a long imported history, the plays are spread over tens of thousands of songs.
-  const favourite = (): string => (library[(Math.floor(random() ** 2 * library.length) * 7_919) % library.length] as Song).id;
+  const favourite = (): string =>
+    (library[(Math.floor(random() ** 2 * library.length) * 7_919) % library.length] as Song).id;
   const playlist = (name: string, songs: number, rules: object | null = null): object => ({
     type: 'playlist',
     id: contentId(`playlist/${name}`),
@@ -113,7 +114,9 @@ function* userData(library: readonly Song[]): Generator<object> {
 async function allSongs(http: string): Promise<Song[]> {
   const songs: Song[] = [];
   for (;;) {
-    const page = await downloadJson<SongListJson>(`${http}/api/songs?limit=${HTTP_PAGE_SONGS_MAX}&offset=${songs.length}`);
+    const page = await downloadJson<SongListJson>(
+      `${http}/api/songs?limit=${HTTP_PAGE_SONGS_MAX}&offset=${songs.length}`,
+    );
     if (page.songs.length === 0) return songs;
     songs.push(...page.songs);
   }

@@ -1,0 +1,44 @@
+// A request of the sweep, and how it is sent.
+import { Agent, request as send } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+
+export interface SweepRequest {
+  /** The route or call, and what tells this request from its others. */
+  readonly name: string;
+  /** Whether it may change what later requests answer. These are made last. */
+  readonly isWrite: boolean;
+  /** @param call counts the calls of this request, so that each can create something new */
+  prepare(call: number): { readonly method: string; readonly path: string; readonly body?: string | undefined };
+}
+
+/** Why a route or call isn't timed. */
+export interface LeftOut {
+  readonly name: string;
+  readonly reason: string;
+}
+
+export interface Answer {
+  readonly isRefused: boolean;
+  /** Whether it was refused because changes came too fast. */
+  readonly isBusy: boolean;
+  readonly body: Buffer;
+}
+
+const agent = new Agent({ keepAlive: true });
+
+export function ask(http: string, token: string, request: SweepRequest, call: number): Promise<Answer> {
+  const { method, path, body } = request.prepare(call);
+  const headers = {
+    authorization: `Bearer ${token}`,
+    ...(body !== undefined && { 'content-type': 'application/json' }),
+  };
+  return new Promise((resolve, reject) => {
+    const outgoing = send(http + path, { method, headers, agent }, (response) => {
+      buffer(response).then((bytes) => {
+        const isRefused = (response.statusCode ?? 0) >= 400 || bytes.subarray(0, 150).includes('"failed"');
+        resolve({ isRefused, isBusy: isRefused && bytes.includes('too many changes'), body: bytes });
+      }, reject);
+    });
+    outgoing.on('error', reject).end(body);
+  });
+}

@@ -26,6 +26,7 @@ import { ask, type SweepRequest } from './sweep/request.ts';
 import { samplesOf } from './sweep/samples.ts';
 
 const REPEATS = 3;
+const IDLE_SECONDS_MAX = 90;
 /** Shorter answers aren't compared with `JSON.stringify`. */
 const LONG_BYTES = 1e6;
 
@@ -53,6 +54,16 @@ function stringifyMsOf(body: Buffer): number {
   return Math.min(...times);
 }
 
+/** Background work would be charged to the requests. A partial sweep is over before the analysis begins, a minute after
+ *  the start. */
+async function untilIdle(client: Client): Promise<void> {
+  const isAwaited = (task: string): boolean => options.only === undefined || task !== 'analysis';
+  for (let second = 0; second < IDLE_SECONDS_MAX; second++) {
+    if (!(await client.api('GET /api/work')).busy.some(isAwaited)) return;
+    await pause(1_000);
+  }
+}
+
 async function sweep({ child, http }: Started, { data, music }: HeavyHouse, songs: number): Promise<void> {
   const client = await Client.local(data);
   const token = readFileSync(join(data, 'token'), 'utf8').trim();
@@ -60,6 +71,7 @@ async function sweep({ child, http }: Started, { data, music }: HeavyHouse, song
   const app = await appOf(http);
   const all = [...apiRequests(samples), ...appRequests(samples, app)].filter(({ name }) => only.test(name));
   const requests = all.filter((each): each is SweepRequest => 'prepare' in each);
+  await untilIdle(client);
   await untilQuiet(child);
   const beforeMiB = privateMiB(child);
 

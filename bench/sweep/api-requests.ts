@@ -87,6 +87,8 @@ function filled(schema: JsonSchema | undefined, samples: Fields): Fields | undef
 /** Inputs that cost more than the required fields alone, by their names. */
 function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, AnyInput>> {
   const { song, songs, podcast, smartPlaylist, computer, folder, library } = samples;
+  const year = new Date().getFullYear();
+  const lastYear = { from: Date.UTC(year - 1, 0), to: Date.UTC(year, 0) };
   const listed: Partial<Record<RouteName, Record<string, AnyInput>>> = {
     'GET /api/albums': {
       all: { query: { limit: HTTP_PAGE_ALBUMS_MAX } },
@@ -105,7 +107,8 @@ function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, 
     'GET /api/safe': { computer: { query: { peer: computer } } },
     'GET /api/tree': { folder: { query: { folder } } },
     'GET /api/tree/songs': { shuffled: { query: { shuffle: true } } },
-    'GET /api/charts': { month: { query: { from: Date.UTC(new Date().getFullYear(), new Date().getMonth() - 1) } } },
+    'GET /api/history/top': { year: { query: lastYear } },
+    'GET /api/charts': { ever: { query: { from: 0 } }, year: { query: lastYear } },
     'POST /api/corrections': { title: { body: { songs: [song], title: 'Edited' } } },
     'POST /api/stars': { song: { body: { songs: [song] } } },
     'POST /api/hidden': { song: { body: { songs: [song] } } },

@@ -119,3 +119,30 @@ appTest('a phone shows a playlist’s search on request, and closing it shows al
   await titlesBecome(titles, ['Ebb', 'Fog']);
   t.notOk(await field.isVisible());
 });
+
+appTest('a toast leaves the Library’s chips, Now playing’s Close and a sheet’s title free', async (t, watch) => {
+  const peer = await machineWith(t, [SEA]);
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna', device: SMALL_PHONE });
+  await page.locator('.song-play').first().tap();
+  await shows(page, 'Ebb');
+  // The toast's timer never fires, so that one toast serves for all pages.
+  await page.evaluate(`{
+    const start = setTimeout;
+    window.setTimeout = (act, ms, ...rest) => (ms === 6000 ? 0 : start(act, ms, ...rest));
+  }`);
+  await page.locator('main .song [aria-haspopup]').last().tap();
+  await page.getByRole('menuitem', { name: 'Add to queue' }).tap();
+
+  const isFree = async (selector: string): Promise<void> => {
+    const box = (await page.locator(selector).boundingBox())!;
+    const toast = (await page.locator('.toast').boundingBox())!;
+    t.ok(toast.y >= box.y + box.height || toast.y + toast.height <= box.y, selector, { box, toast });
+  };
+  await isFree('.shelves');
+  await go(page, '/playing');
+  await isFree('.playing-top > .icon-button');
+  await go(page, '/stations');
+  await page.getByRole('button', { name: 'Add station' }).tap();
+  await page.setViewportSize({ width: 360, height: 400 });
+  await isFree('.sheet');
+});

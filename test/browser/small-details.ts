@@ -7,7 +7,7 @@ import { eventually } from '../fixtures/clients/listener.ts';
 import { home } from '../fixtures/whole-peer.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
-import { SALT, WINDOW } from './app-parts/house.ts';
+import { machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { drawn, hold } from './app-parts/visitor.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
@@ -103,4 +103,19 @@ appTest('a restore counts songs, and mentions files only if a song has several',
   t.strictSame(await faultsOf(page), []);
   await dialog.getByRole('button', { name: 'Restore' }).click();
   await page.getByText('Restored 7 of 7 files').waitFor();
+});
+
+appTest('a song’s menu opens beside the pointer, wherever it has room', async (t, watch) => {
+  const peer = await machineWith(t, [{ name: 'Sea', artist: 'Ida', songs: { Ebb: 120 } }]);
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
+  const more = page.locator('main .song [aria-haspopup]');
+  for (const height of [1_000, 480]) {
+    await page.setViewportSize({ width: 1_280, height });
+    await page.locator('main .song').hover();
+    await more.click();
+    const menu = (await page.getByRole('menu').boundingBox())!;
+    const button = (await more.boundingBox())!;
+    t.ok(menu.x + menu.width <= button.x + button.width / 2 + 1, `at a height of ${height}`);
+    await page.keyboard.press('Escape');
+  }
 });

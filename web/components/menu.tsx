@@ -57,8 +57,11 @@ export function openMenu(event: Event, label: string, offered: readonly MenuItem
   if (items.length === 0) return showToast(common.needsComputer);
   // An event has no current target any more if the items had to be loaded first.
   const place = ((event.currentTarget ?? event.target) as Element).getBoundingClientRect();
-  const isPointed = event instanceof MouseEvent && event.type === 'contextmenu' && event.clientX > 0;
-  const at = isPointed ? { x: event.clientX, y: event.clientY } : { x: place.right, y: place.bottom };
+  const isPointed = event instanceof MouseEvent && event.clientX > 0;
+  const at = {
+    x: isPointed ? event.clientX : place.right,
+    y: isPointed && event.type === 'contextmenu' ? event.clientY : place.bottom,
+  };
   menu.value = { label, items, at, opener: document.activeElement };
 }
 
@@ -105,7 +108,8 @@ function Menu({ label, items, at }: OpenMenu) {
     const { current } = box;
     if (current === null) return;
     const { offsetWidth, offsetHeight } = current;
-    current.style.left = `${Math.max(8, Math.min(at.x, innerWidth - offsetWidth - 8))}px`;
+    // The menu opens beside the pointer, so that a second click chooses nothing.
+    current.style.left = `${at.x + offsetWidth + 8 > innerWidth ? Math.max(8, at.x - offsetWidth) : at.x}px`;
     current.style.top = `${at.y + offsetHeight + 8 > innerHeight ? Math.max(8, at.y - offsetHeight) : at.y}px`;
     buttons()[0]?.focus();
   }, [at]);

@@ -40,10 +40,30 @@ export function shuffle<T>(list: readonly T[], random: () => number = Math.rando
 export const indexOfEntry = (entries: readonly Listed[], id: EntryId | undefined): number =>
   entries.findIndex((entry) => entry.id === id);
 
-/** Starts a list at `next.index`. The songs that were added by hand and have not played yet follow that song. */
-export function started<Entry extends Listed>(before: EntryList<Entry>, next: EntryList<Entry>): EntryList<Entry> {
+/** Whether two entries are parts of one book. */
+export type BookTest<Entry> = (a: Entry, b: Entry) => boolean;
+
+/** Puts songs behind the current one, or behind the rest of its book. */
+function withWaiting<Entry extends Listed>(
+  list: EntryList<Entry>,
+  waiting: readonly Entry[],
+  areOneBook: BookTest<Entry>,
+): EntryList<Entry> {
+  const last = list.entries.find((entry, i) => {
+    const following = list.entries[i + 1];
+    return i >= list.index && !(following && areOneBook(entry, following));
+  });
+  return inserted(list, waiting, { place: 'next', after: last?.id });
+}
+
+/** Starts a list at `next.index`. The songs that were added by hand and have not played yet follow that song or book. */
+export function started<Entry extends Listed>(
+  before: EntryList<Entry>,
+  next: EntryList<Entry>,
+  areOneBook: BookTest<Entry>,
+): EntryList<Entry> {
   const added = before.entries.slice(before.index + 1).filter(({ isAdded }) => isAdded);
-  return inserted(next, added, { place: 'next' });
+  return withWaiting(next, added, areOneBook);
 }
 
 export const countAdded = (entries: readonly Listed[]): number => entries.filter(({ isAdded }) => isAdded).length;
@@ -54,17 +74,18 @@ export function nextInQueue<Entry extends Listed>({ entries, index }: EntryList<
   return entries.slice(index + 1, end < 0 ? undefined : end);
 }
 
-/** Jumps to another entry. The songs that were added by hand follow it, unless the jump skips ahead among them. */
+/** Jumps to another entry. The added songs follow it or its book, unless the jump skips ahead among them. */
 export function jumpedWithAdded<Entry extends Listed>(
   { entries, index }: EntryList<Entry>,
   to: number,
+  areOneBook: BookTest<Entry>,
 ): EntryList<Entry> {
   const from = entries[to]?.isAdded ? to : Math.min(index, to);
   // After a step back from an added song, that song is waiting again too, so it stays ahead of the other added ones.
   const waiting = entries.filter(
     ({ isAdded }, i) => isAdded && i > from && (i > index || (i === index && i === to + 1)),
   );
-  return inserted(removed({ entries, index: to }, new Set(waiting.map(({ id }) => id))), waiting, { place: 'next' });
+  return withWaiting(removed({ entries, index: to }, new Set(waiting.map(({ id }) => id))), waiting, areOneBook);
 }
 
 /** Entries that are already in the queue are skipped, so a request can safely be repeated.

@@ -15,6 +15,7 @@ export interface ListContext<Entry extends Listed> {
   /** Makes the entry for a song's id. Undefined leaves the song out. */
   readonly entryOf: (song: string, listed: Listed) => Entry | undefined;
   readonly songOf: (entry: Entry) => string;
+  readonly areOneBook: edits.BookTest<Entry>;
   /** Whether the list is shuffled before the update. */
   readonly isShuffled: boolean;
   /** The first songs of a radio or library shuffle that the update starts. */
@@ -111,7 +112,7 @@ export function updatedList<Entry extends Listed>(
   let list = before;
   if (songs) {
     const fresh = context.first ?? replaced(before, update, context);
-    list = keepAdded ? edits.started(before, fresh) : fresh;
+    list = keepAdded ? edits.started(before, fresh, context.areOneBook) : fresh;
   }
 
   if (update.clear) list = edits.cleared(list);
@@ -127,5 +128,7 @@ export function updatedList<Entry extends Listed>(
 
   const { entries, index } = songs ? list : jumped(list, update, context);
   const takesAdded = keepAdded && index !== list.index;
-  return takesAdded ? edits.jumpedWithAdded({ entries, index: list.index }, index) : { entries, index };
+  return takesAdded
+    ? edits.jumpedWithAdded({ entries, index: list.index }, index, context.areOneBook)
+    : { entries, index };
 }

@@ -4,9 +4,11 @@ import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { QUEUE_SONGS_MAX, QUEUE_SOURCE_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { EntryList } from '../../lib/music/queue-edits.ts';
+import { areOneBook } from '../../lib/playback/resumable.ts';
 import { updatedList } from '../../lib/playback/update-list.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { NO_SOURCE, type QueueEntry, type Radio, type Source } from '../user-data/queues/queue.ts';
+import type { QueuePlaces } from './queue-places.ts';
 import type { QueueRules } from './skip-rules.ts';
 
 export type List = EntryList<QueueEntry>;
@@ -58,12 +60,20 @@ function afterRemoval(radio: Radio, { entries }: List, ids: ReadonlySet<number>)
   return { ...removed.reduce((next, { song }) => withFeedback(next, { skip: song }), radio), isStale: radio.isStale };
 }
 
-/** @param options.first the first songs of a radio or library shuffle that the update starts
- *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+interface EditContext {
+  readonly now: WallClock;
+  /** The first songs of a radio or library shuffle that the update starts. */
+  readonly first: Contents | undefined;
+  readonly rules?: QueueRules;
+  /** Without them, no song counts as part of a book. */
+  readonly places?: QueuePlaces;
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
 export function editedContents(
   before: Contents,
   update: QueueUpdate,
-  { now, first, rules }: { readonly now: WallClock; readonly first: Contents | undefined; readonly rules?: QueueRules },
+  { now, first, rules, places }: EditContext,
 ): Contents {
   const { songs, remove, radio } = update;
 
@@ -80,6 +90,7 @@ export function editedContents(
     {
       entryOf: (song, listed) => ({ ...listed, song: song as SongId }),
       songOf: ({ song }) => song,
+      areOneBook: (a, b) => areOneBook(places?.recordingOf(a.song), places?.recordingOf(b.song)),
       isShuffled,
       first,
       rules,

@@ -144,7 +144,7 @@ function updated(
   const { lamport, now, lengthOf, first, places, rules } = moment;
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
-  const edited = editedContents(before, update, { now: Math.round(now), first, rules });
+  const edited = editedContents(before, update, { now: Math.round(now), first, rules, places });
   const asked = { positionMs: update.positionMs, isPick: isPick(update) };
   const { list: contents, positionMs: askedMs } = places.inWholeFiles(who.profile, edited, asked);
 

@@ -36,10 +36,15 @@ const DJ_SET = recording('set', 'live', 'House');
 const SONGS = new Map([...BOOK, ...EPISODES, ...MUSIC, DJ_SET].map((one) => [one.id as string, one]));
 const library = { songs: { getPlayable: async (ids: readonly string[]) => ids.map((id) => SONGS.get(id) ?? null) } };
 
-async function playing(t: Test, songs: readonly SongJson[], start: object = {}) {
+/** @param earlierMs the positions in the book that were saved elsewhere, minutes before the page opens */
+async function playing(t: Test, songs: readonly SongJson[], start: object = {}, earlierMs: readonly number[] = []) {
+  let agoMs = 180_000;
   const { remote, clock, withPeople, ...house } = annasQueue(t, {
-    wall: () => Date.now(),
-    songOf: (id) => ({ id, durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
+    wall: () => Date.now() - agoMs,
+    songOf(id) {
+      const { durationMs, genre, albumId } = SONGS.get(id)!;
+      return { id, durationMs, genres: [{ text: genre[0]! }], album: { of: { id: albumId } } };
+    },
   });
   /** The time that the device has spent asleep, during which the page's steady clock stood still. */
   let sleptMs = 0;
@@ -50,6 +55,11 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
     return remote.queues();
   }
   const change = (update: QueueUpdate): Promise<unknown> => remote.change({ who: anna, device: web.device }, update);
+
+  const listenElsewhere = (positionMs: number) =>
+    remote.savePlaces(anna, { places: [{ song: song('one'), positionMs }] });
+  for (const positionMs of earlierMs) await listenElsewhere(positionMs);
+  agoMs = 0;
 
   const web = await openPage(t, async ({ method, path, body }) => {
     // A slow response tells the time less exactly than the page believes that it knows it.
@@ -97,7 +107,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
       web.changes.ownBookmarks.value += 1;
       await pass();
     },
-    listenElsewhere: (positionMs: number) => remote.savePlaces(anna, { places: [{ song: song('one'), positionMs }] }),
+    listenElsewhere,
     async correctClock(ms: number) {
       steppedMs += ms;
       mock.timers.setTime(Date.now() + ms);
@@ -176,6 +186,31 @@ t.test('a jump that another remote has made can be undone here', async (t) => {
   web.undoToast();
   t.equal(place(), 'one 1001');
 });
+
+t.test('a jump from before the page was opened offers no Undo, even if the book plays on', async (t) => {
+  const { web, listenElsewhere } = await playing(t, [], {}, [31_000, 2_000_000]);
+  await listenElsewhere(2_005_000);
+  await web.syncBookmarks();
+  web.undoToast();
+  await pass();
+  t.match(web.latestBookmark.value, { resumeMs: 2_005_000, jump: { positionMs: 31_000, isLong: true } });
+});
+
+for (const [how, start] of Object.entries({
+  'playing it': (web: Web) => web.playSongs(BOOK),
+  'picking a file': (web: Web) => web.playSongs(BOOK, { at: 1 }),
+  'a jump in the queue': (web: Web) => web.jump(web.queue.value.entries[2].id),
+})) {
+  t.test(`after starting a book by ${how}, a queued song waits until its end`, async (t) => {
+    const { web, changeElsewhere } = await playing(t, [DJ_SET, ...BOOK]);
+    const lastTitles = (): string[] => web.queue.value.entries.slice(-4).map((entry: any) => entry.song.title);
+    await changeElsewhere({ insert: { songs: [song('a')] } });
+    start(web);
+    t.same(lastTitles(), ['one', 'two', 'three', 'a'], 'at once');
+    await pass(2_000);
+    t.same(lastTitles(), ['one', 'two', 'three', 'a'], 'and once the computer has answered');
+  });
+}
 
 for (const [how, start] of Object.entries({
   Resume: (web: Web) => web.toggle(),

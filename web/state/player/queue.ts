@@ -3,7 +3,9 @@ import type { QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.t
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { countAdded, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
+import { recordingOfSong } from '../../../lib/playback/known-progress.ts';
 import { nextIndex, type Repeat } from '../../../lib/playback/next.ts';
+import { areOneBook } from '../../../lib/playback/resumable.ts';
 import { updatedList } from '../../../lib/playback/update-list.ts';
 import { isStored } from '../../api/offline.ts';
 import type { Update } from './queue-updates.ts';
@@ -49,7 +51,13 @@ export function withUpdate(queue: Queue, update: Update, songs: readonly SongJso
     return song && { ...listed, song };
   };
   const isShuffled = queue.source.isShuffled && !update.songs;
-  return { ...queue, ...updatedList(queue, update, { entryOf, songOf: ({ song }) => song.id, isShuffled }) };
+  const list = updatedList(queue, update, {
+    entryOf,
+    songOf: ({ song }) => song.id,
+    areOneBook: (a, b) => areOneBook(recordingOfSong(a.song), recordingOfSong(b.song)),
+    isShuffled,
+  });
+  return { ...queue, ...list };
 }
 
 /** Leaves out the songs that the queue skips. One that is no longer in the library stays if this browser has stored it.

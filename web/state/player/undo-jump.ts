@@ -1,5 +1,5 @@
 // Offers Undo after a long jump in a book or long recording. The jump is stored with the place, so it may also have come
-// from another device, a command or a music app, or have been made while this page was closed.
+// from another device, a command or a music app.
 import { computed, effect, untracked } from '@preact/signals';
 import { LONG_JUMP_MS } from '../../../lib/playback/jumps.ts';
 import type { Jump } from '../../../lib/playback/marks.ts';
@@ -17,15 +17,15 @@ const recentJump = computed(() => {
 
 /** @param goBack returns to the place that was left, given the ids of the recording that the jump led to */
 export function offerUndoOfJumps(goBack: (jump: Jump, landedIn: readonly string[]) => void): void {
+  const openedAtMs = Date.now();
   // This page and the peers may differ a little about where a jump began, but not about where it led.
-  let offered: readonly [song: string | undefined, landedMs: number | undefined] = [
-    latestBookmark.peek()?.songIds[0],
-    recentJump.peek()?.landedMs,
-  ];
+  let offered: readonly [song?: string | undefined, landedMs?: number | undefined] = [];
 
   effect(() => {
     const jump = recentJump.value;
-    const songIds = latestBookmark.value?.songIds ?? [];
+    const { songIds = [], changedAtMs = 0 } = latestBookmark.value ?? {};
+    // A jump from before this page was opened is no news, also once the listener has played on from there.
+    if (changedAtMs < openedAtMs) offered = [songIds[0], jump?.landedMs];
     if (!jump || !isVisible.value || (songIds.includes(offered[0] ?? '') && offered[1] === jump.landedMs)) return;
 
     offered = [songIds[0], jump.landedMs];

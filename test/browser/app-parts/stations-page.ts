@@ -67,7 +67,7 @@ appTest(
     const peer = await settledPeer(t, await home(t), { internet: TEST_INTERNET });
     const sound = Buffer.concat([Buffer.from(head('audio/mpeg')), ...Array<Buffer>(60).fill(await mp3())]);
     const { url, paths, sockets } = await stationServer(t, { '/': (socket) => socket.write(sound) });
-    await asMachine(peer, '/api/stations', { name: 'Harbour FM', url });
+    const { json: station } = await asMachine(peer, '/api/stations', { name: 'Harbour FM', url });
     const page = await watch.visit(`${peer.httpUrl}/stations`, { name: 'Anna' });
     await page.evaluate(`{
     const { play } = HTMLMediaElement.prototype;
@@ -86,5 +86,8 @@ appTest(
     await becomesTrue(page, `element.src !== '${source}'`);
     await eventually('it plays again', async () => (await isPlaying()) && isHeard());
     t.equal(paths.length, 2);
+
+    await asMachine(peer, `/api/stations/${station.id}/edit`, { name: 'Quay FM', url, homePage: '' });
+    await t.resolves(page.locator('.player').getByText('Quay FM').waitFor(), 'the player shows its new name');
   },
 );

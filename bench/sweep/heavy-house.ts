@@ -4,6 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { Client } from '../../bin/client.ts';
+import { GROUP_BASE } from '../../discovery/group.ts';
 import type { SongListJson } from '../../lib/api/song-list.ts';
 import { contentId } from '../../lib/ids.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
@@ -21,6 +22,8 @@ export const NETWORK = 'bench-sweep';
 export const LISTENER = 'Anna';
 export const NAMES = { podcast: 'Night Owls', library: 'Kids', longPlaylist: 'Long 0', smartPlaylist: 'Smart 0' };
 
+/** Two benchmarks that run at once would otherwise find each other's copies of the house, and merge them. */
+const GROUP = `${GROUP_BASE}:${20_000 + (process.pid % 10_000)}`;
 const SOUND_BYTES = 2_000;
 const PLAYS = 80_000;
 const PLAYLISTS = { short: 100, long: 3, longSongs: 5_000 };
@@ -128,7 +131,7 @@ export async function withHeavyPeer<T>(
   work: (peer: Started) => Promise<T>,
   env: NodeJS.ProcessEnv = {},
 ): Promise<T> {
-  const peer = await startProgram([music, '--data', data, '--network', NETWORK], env);
+  const peer = await startProgram([music, '--data', data, '--network', NETWORK, '--group', GROUP], env);
   try {
     await peer.event('scanned');
     await untilQuiet(peer.child);

@@ -6,19 +6,43 @@ export type ReadInterfaces = typeof networkInterfaces;
 type InterfaceTable = ReturnType<ReadInterfaces>;
 
 /** Lets code that runs in one go, such as the checks of `everySecond`, share a reading. It is never kept for later, because
- *  trust in a LAN depends on noticing a move at once. */
+ *  trust in a LAN depends on noticing a move at once. A reading that equals the last one returns the same object. */
 export function sharedReading(read: ReadInterfaces): ReadInterfaces {
-  let table: InterfaceTable | undefined;
+  let table: InterfaceTable = {};
+  let tableText = '';
+  let isFresh = false;
+  const expire = (): void => void (isFresh = false);
+
   return () => {
-    if (table === undefined) {
-      table = read();
-      queueMicrotask(() => (table = undefined));
-    }
+    if (isFresh) return table;
+    const latest = read();
+    const text = JSON.stringify(latest);
+    if (text !== tableText) table = latest;
+    tableText = text;
+    isFresh = true;
+    // This costs a fraction of `queueMicrotask`, which Node wraps in an async resource.
+    void Promise.resolve().then(expire);
     return table;
   };
 }
 
 export const readInterfaces: ReadInterfaces = sharedReading(networkInterfaces);
+
+/** For polls, which nearly always find what they found before. The result reads the table at each call, but only runs
+ *  `derive` when that has returned another object. @param derive has to handle a `read` that throws */
+export function perTable<T>(derive: (read: ReadInterfaces) => T, read: ReadInterfaces = readInterfaces): () => T {
+  let last: { readonly table: InterfaceTable; readonly result: T } | undefined;
+  return () => {
+    let table: InterfaceTable;
+    try {
+      table = read();
+    } catch {
+      return derive(read);
+    }
+    if (last?.table !== table) last = { table, result: derive(() => table) };
+    return last.result;
+  };
+}
 
 const RANKS: Readonly<Record<InterfaceKind, number>> = { lan: 0, vpn: 1, inside: 2 };
 

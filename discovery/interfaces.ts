@@ -4,7 +4,7 @@
 import { EventEmitter } from 'node:events';
 import { everySecond } from '../lib/clocks/every-second.ts';
 import { INTERFACES_MAX } from '../lib/limits.ts';
-import { lanFirst, type ReadInterfaces, readInterfaces } from './interface-table.ts';
+import { lanFirst, perTable, type ReadInterfaces, readInterfaces } from './interface-table.ts';
 import { defaultRouteSource } from './route.ts';
 
 export interface Interface {
@@ -88,8 +88,7 @@ export interface InterfaceWatcherOptions {
 
 /** Emits `change` when the usable interfaces are no longer the same. */
 export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }> {
-  readonly #names: readonly string[];
-  readonly #read: ReadInterfaces;
+  readonly #list: () => readonly Interface[];
   readonly #readDefaultRoute: typeof defaultRouteSource;
   #interfaces: readonly Interface[];
   #defaultRoute: string | undefined;
@@ -97,10 +96,9 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
 
   constructor({ names = [], read = readInterfaces, readDefaultRoute = defaultRouteSource }: InterfaceWatcherOptions = {}) {
     super();
-    this.#names = names;
-    this.#read = read;
+    this.#list = perTable((table) => listInterfaces(names, table), read);
     this.#readDefaultRoute = readDefaultRoute;
-    this.#interfaces = listInterfaces(names, read);
+    this.#interfaces = this.#list();
   }
 
   get interfaces(): readonly Interface[] {
@@ -132,7 +130,9 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
 
   /** Looks now. */
   poll(): void {
-    const change = differenceOf(this.#interfaces, listInterfaces(this.#names, this.#read));
+    const interfaces = this.#list();
+    if (interfaces === this.#interfaces) return;
+    const change = differenceOf(this.#interfaces, interfaces);
     if (change.added.length === 0 && change.removed.length === 0) return;
     this.#interfaces = change.interfaces;
     this.emit('change', change);

@@ -6,6 +6,7 @@ import { everySecond } from '../lib/clocks/every-second.ts';
 import type { Millis, WallClock } from '../lib/time.ts';
 import { isContainerNetwork, type ReadFile, readSystemFile } from './container.ts';
 import { kindOfInterface } from './interface-kind.ts';
+import { perTable } from './interface-table.ts';
 import { askUpnpIds, probeRouter } from './router-probes.ts';
 import { HAS_PROC, readRouterTables, routerOf, type RouterTables } from './routers.ts';
 import { listSubnets, type Subnet } from './subnets.ts';
@@ -21,7 +22,7 @@ export interface Lan extends Subnet {
   readonly upnpIds: readonly string[];
 }
 
-/** The operating system calls that the watcher uses. */
+/** The operating system calls that the watcher uses. A result that is the same object as before counts as unchanged. */
 export interface LanSystem {
   subnets(): readonly Subnet[];
   tables(): Promise<RouterTables>;
@@ -35,7 +36,7 @@ export interface LanSystem {
 }
 
 const SYSTEM: LanSystem = {
-  subnets: listSubnets,
+  subnets: perTable(listSubnets),
   tables: readRouterTables,
   tablesEveryMs: HAS_PROC ? 0 : 30_000,
   probe: probeRouter,
@@ -55,6 +56,7 @@ const PROBE_WAITS_MS: readonly Millis[] = [10, 40, 150, 400, 900];
 
 const signatureOf = (subnets: readonly Subnet[]): string =>
   subnets.map((subnet) => `${subnet.interface} ${subnet.cidr} ${subnet.lease} ${subnet.addresses.join()}`).join('\n');
+const areSame = (a: readonly Subnet[], b: readonly Subnet[]): boolean => a === b || signatureOf(a) === signatureOf(b);
 const isSameSubnet = (a: Subnet, b: Subnet): boolean => a.interface === b.interface && a.cidr === b.cidr;
 /** Differs between two LANs if anything that this computer can see of them does. */
 export const identityOf = ({ cidr, router, hasRouter, upnpIds, lease }: Lan): string =>
@@ -66,6 +68,8 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   readonly #system: LanSystem;
   #lans: readonly Lan[] = [];
   #subnets: readonly Subnet[] = [];
+  /** The tables from which `#lans` was made, unless a router still has to be probed or asked. */
+  #completeTables: RouterTables | undefined;
   /** Earlier results that still apply if a router stops answering, because their interfaces have stayed connected. */
   #continuing: readonly Lan[] = [];
   /** Interfaces whose router didn't answer last time. They are not waited for again. */
@@ -111,7 +115,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   /** Notices a move that has happened since the last poll. It is cheaper than `poll`, which also reads the routers. */
   checkSubnets(): void {
     this.#listedAt = this.#system.wall();
-    if (signatureOf(this.#system.subnets()) !== signatureOf(this.#subnets)) this.poll();
+    if (!areSame(this.#system.subnets(), this.#subnets)) this.poll();
   }
 
   #hasSleptBy(wall: WallClock): boolean {
@@ -141,13 +145,14 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     this.#listedAt = wall;
 
     const subnets = this.#system.subnets();
-    if (hasSlept || signatureOf(subnets) !== signatureOf(this.#subnets)) {
+    if (hasSlept || !areSame(subnets, this.#subnets)) {
       const hasStayed = (lan: Lan): boolean => !hasSlept && subnets.some((subnet) => isSameSubnet(subnet, lan));
       this.#continuing = this.#continuing.filter(hasStayed);
       this.#silent = new Set(this.#continuing.map((lan) => lan.interface).filter((name) => this.#silent.has(name)));
-      this.#subnets = subnets;
+      this.#completeTables = undefined;
       this.#move += 1;
     }
+    this.#subnets = subnets;
 
     const isDue = Math.abs(this.#polledAt - this.#identifiedAt) >= (this.#system.tablesEveryMs ?? 0);
     if (isDue || this.#identifiedMove !== this.#move) void this.#identifySoon();
@@ -160,7 +165,10 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   async #identify(): Promise<void> {
     const move = this.#move;
     const subnets = this.#subnets;
-    const tables = await this.#resolveRouters(subnets);
+    const firstTables = await this.#system.tables();
+    if (firstTables === this.#completeTables) return;
+
+    const tables = await this.#resolveRouters(subnets, firstTables);
     const upnpIds = await this.#askHiddenRouters(subnets, tables);
     // The computer may have moved again in the meantime, which makes these results stale.
     if (move !== this.#move) return this.#identify();
@@ -168,6 +176,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const before = this.#lans;
     this.#lans = subnets.map((subnet, i) => this.#lanOf(subnet, tables, upnpIds[i] ?? []));
     this.#continuing = this.#lans;
+    this.#completeTables = tables.isArpReliable && this.#silent.size === 0 ? tables : undefined;
     this.#identifiedAt = this.#system.wall();
 
     const hasChanged =
@@ -214,11 +223,11 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     );
   }
 
-  /** Reads the tables, and gives routers that are missing from the ARP cache a moment to answer. */
-  async #resolveRouters(subnets: readonly Subnet[]): Promise<RouterTables> {
+  /** Gives routers that are missing from the ARP cache a moment to answer. @returns the latest tables */
+  async #resolveRouters(subnets: readonly Subnet[], firstTables: RouterTables): Promise<RouterTables> {
     const inUse = subnets.filter((subnet) => this.#isInUse(subnet));
     for (let attempt = 0; ; attempt++) {
-      const tables = await this.#system.tables();
+      const tables = attempt === 0 ? firstTables : await this.#system.tables();
       const missing = inUse.flatMap((subnet) => {
         const router = routerOf(subnet, tables);
         return router && router.mac === undefined ? [{ name: subnet.interface, address: router.address }] : [];

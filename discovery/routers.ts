@@ -1,6 +1,6 @@
 // Finds a subnet's router and its hardware (MAC) address, from the system's routing table and ARP cache.
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { openSync, readSync } from 'node:fs';
 import type { Subnet } from './subnets.ts';
 
 interface ArpEntry {
@@ -26,6 +26,7 @@ export interface Router {
 }
 
 const COMMAND_TIMEOUT_MS = 5_000;
+const PROC_READ_BYTES = 4_096;
 const IPV4 = /^\d+\.\d+\.\d+\.\d+$/;
 const MAC = /^[\da-f]{1,2}([:-][\da-f]{1,2}){5}$/i;
 /** An unresolved entry, and the placeholder with which Apple's systems and Android mask an address. */
@@ -97,12 +98,25 @@ export function parseWindows(routes: string, arp: string): RouterTables {
   );
 }
 
-function readProc(path: string): string {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch {
-    return '';
-  }
+/** Reads a table in /proc, or nothing if that is forbidden. The file stays open, because opening it costs more than
+ *  reading it, and Linux writes the table anew for each read from the start. */
+function procReader(path: string): () => string {
+  let descriptor: number | undefined;
+  let buffer: Buffer | undefined;
+  return () => {
+    try {
+      descriptor ??= openSync(path, 'r');
+      buffer ??= Buffer.alloc(PROC_READ_BYTES);
+      let text = '';
+      for (;;) {
+        const length = readSync(descriptor, buffer, 0, buffer.length, text.length);
+        if (length === 0) return text;
+        text += buffer.toString('latin1', 0, length);
+      }
+    } catch {
+      return '';
+    }
+  };
 }
 
 /** Runs a program, and resolves with its output, which is empty if it can't be run. */
@@ -141,8 +155,22 @@ export async function readBsdTables(run: Run): Promise<RouterTables> {
   return { gateways, arp: isComplete ? arp : [...arp, ...(await readNetworkSignatures(run))] };
 }
 
+/** The result reads both tables at each call, and returns the same object for as long as their text is the same. */
+export function linuxTables(readRoutes: () => string, readArp: () => string): () => RouterTables {
+  let last: { readonly routes: string; readonly arp: string; readonly tables: RouterTables } | undefined;
+  return () => {
+    const routes = readRoutes();
+    const arp = readArp();
+    if (last?.routes !== routes || last.arp !== arp)
+      last = { routes, arp, tables: parseOutputs(parseLinux, [routes, arp]) };
+    return last.tables;
+  };
+}
+
+const readLinuxTables = linuxTables(procReader('/proc/net/route'), procReader('/proc/net/arp'));
+
 export async function readRouterTables(): Promise<RouterTables> {
-  if (HAS_PROC) return parseOutputs(parseLinux, [readProc('/proc/net/route'), readProc('/proc/net/arp')]);
+  if (HAS_PROC) return readLinuxTables();
   if (process.platform !== 'win32') return readBsdTables(runProgram);
   const system = `${process.env['SystemRoot'] ?? 'C:\\Windows'}\\System32`;
   const outputs = [

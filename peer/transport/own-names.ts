@@ -3,13 +3,15 @@
 import { lookup, lookupService } from 'node:dns/promises';
 import { EventEmitter } from 'node:events';
 import { homeNamesOf, isHost, isPublicHost, normaliseName } from '../../discovery/address.ts';
+import { perTable } from '../../discovery/interface-table.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import { TUNNELS_MAX, WEB_NAMES_CHARACTERS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isTailscaleAddress } from './overlay.ts';
 
 /** At boot, a tunnel often comes up after this program. */
-const POLL_MS: Millis = 5_000;
+const POLL_EVERY_SECONDS = 5;
 /** MagicDNS may start after its tunnel, and a computer can be renamed. */
 const LOOKUP_MS: Millis = 60_000;
 
@@ -44,11 +46,11 @@ export class OwnNames extends EventEmitter<{ change: [] }> {
   #found = new Map<string, readonly string[]>();
   #lookedUpAt: Millis = -Infinity;
   #isLookingUp = false;
-  #timer: NodeJS.Timeout | undefined;
+  #stopPolling: (() => void) | undefined;
 
   constructor(options: OwnNamesOptions) {
     super();
-    this.#options = { tunnels: tunnelAddresses, resolver: systemResolver, ...options };
+    this.#options = { tunnels: perTable(tunnelAddresses), resolver: systemResolver, ...options };
     this.#homeNames = homeNamesOf(options.hostname);
   }
 
@@ -68,11 +70,14 @@ export class OwnNames extends EventEmitter<{ change: [] }> {
 
   start(): void {
     void this.refresh();
-    this.#timer = setInterval(() => void this.refresh(), POLL_MS).unref();
+    let seconds = 0;
+    this.#stopPolling = everySecond(() => {
+      if (++seconds % POLL_EVERY_SECONDS === 0) void this.refresh();
+    });
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    this.#stopPolling?.();
   }
 
   /** Never rejects. */

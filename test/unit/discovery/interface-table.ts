@@ -1,7 +1,7 @@
 // Simulates a home server whose LAN interface is newer than its container networks, so that Linux lists it last.
 import type { NetworkInterfaceInfo } from 'node:os';
 import t from 'tap';
-import { sharedReading } from '../../../discovery/interface-table.ts';
+import { perTable, sharedReading } from '../../../discovery/interface-table.ts';
 import { listInterfaces, ownAddresses } from '../../../discovery/interfaces.ts';
 import { INTERFACES_MAX } from '../../../lib/limits.ts';
 
@@ -25,4 +25,28 @@ t.test('checks that run in one go share a reading, and the next one sees a chang
   t.same([ownAddresses(read), ownAddresses(read)], [['10.0.0.1'], ['10.0.0.1']]);
   await Promise.resolve();
   t.same(ownAddresses(read), ['10.0.0.2']);
+});
+
+t.test('a poll always reads the table, and only works on one that has changed', async (t) => {
+  const counts = { readings: 0, listings: 0 };
+  let address: string | undefined = '10.0.0.1';
+  const read = sharedReading(() => {
+    counts.readings += 1;
+    if (address === undefined) throw new Error('forbidden');
+    return { eth0: entries(address) };
+  });
+  const list = perTable((table) => {
+    counts.listings += 1;
+    return ownAddresses(table);
+  }, read);
+  const poll = async (): Promise<readonly string[]> => list();
+
+  for (let i = 0; i < 5; i++) t.same(await poll(), ['10.0.0.1']);
+  t.same(counts, { readings: 5, listings: 1 });
+  address = '10.0.0.2';
+  t.same(await poll(), ['10.0.0.2']);
+  address = undefined;
+  t.same(await poll(), []);
+  address = '10.0.0.2';
+  t.same(await poll(), ['10.0.0.2']);
 });

@@ -259,6 +259,7 @@ export class BackupDisks extends EventEmitter<Events> {
   start(): void {
     this.#isStarted = true;
     void this.shared.announce();
+    this.#scheduleNextLook();
     for (const disk of this.connected) disk.review();
     this.#invalidateReports();
   }
@@ -364,6 +365,9 @@ export class BackupDisks extends EventEmitter<Events> {
     });
 
     members.on('links', retry);
+    members.on('change', () => {
+      if (this.#isStarted) this.#scheduleNextLook();
+    });
     this.userData.on('change', () => {
       if (!this.#isStarted || !this.known.all.some(({ withData }) => withData)) return;
       this.#options.onReport();
@@ -403,20 +407,24 @@ export class BackupDisks extends EventEmitter<Events> {
     if (this.#isStarted && this.known.stored.length + this.known.all.length > 0) this.#publishing.request();
   }
 
-  async #repairIfDue(): Promise<void> {
+  #isRepairDue(): boolean {
     const now = this.#options.clock.now();
-    if (now < this.#repairAt) return;
+    if (now < this.#repairAt) return false;
     this.#repairAt = now + REPAIR_MS;
-    for (const disk of this.connected)
-      if ((await disk.isThere()) && !disk.isShared && this.known.modeOf(disk.id))
-        await this.#finder.repair(disk.connection);
+    return true;
+  }
+
+  /** Repairs a disk that has just been seen. @returns whether its connection is still good */
+  async #repair(disk: ConnectedDisk): Promise<boolean> {
+    if (disk.isShared || !this.known.modeOf(disk.id)) return true;
+    await this.#finder.repair(disk.connection);
+    // A claim that succeeds now changes the disk's writer, so the disk has to be dropped and connected again.
+    return !disk.connection.claimError || disk.isThere();
   }
 
   /** Checks the connected disks, and then looks for others in every place where one may be. */
   async #look(): Promise<void> {
-    // A claim that succeeds now changes the disk's writer, so the disk is dropped and connected again below.
-    await this.#repairIfDue();
-    await this.#recheckConnections();
+    await this.#recheckConnections({ repairs: this.#isRepairDue() });
 
     const sharers = this.connected.flatMap((disk) => disk.sharers.map((peer) => `${disk.id} ${peer}`)).join();
     if (sharers !== this.#lastSharers && this.#isStarted) this.#reviewAll();
@@ -439,10 +447,20 @@ export class BackupDisks extends EventEmitter<Events> {
   }
 
   #scheduleNextLook(): void {
-    const wanted = [...this.known.stored, ...this.known.all].filter(({ isForgotten }) => !isForgotten);
+    const wanted = [...this.known.stored, ...this.known.all].filter(
+      ({ id, isForgotten }) => !isForgotten && !this.#isInUseElsewhere(id),
+    );
     const isPluggedIn = ({ id }: { readonly id: string }): boolean =>
       this.#connected.get(id)?.connection.drive.isShare === false;
     if (wanted.length > 0) this.#looking.runWithin(wanted.every(isPluggedIn) ? PLUGGED_IN_LOOK_MS : LOOK_MS);
+  }
+
+  /** Such a disk isn't polled for, because it can't be taken over until its computer releases it or goes offline. */
+  #isInUseElsewhere(id: string): boolean {
+    const { self, members } = this.#options;
+    const disk = this.known.get(id);
+    if (!disk || disk.computer === self || this.#connected.has(id)) return false;
+    return isConnectedState(disk.report.state) && members.isOnline(disk.computer);
   }
 
   /** Connects the backup at `root` if it is ours. If it can't be used, the reason is added to `unusable`. */
@@ -470,12 +488,13 @@ export class BackupDisks extends EventEmitter<Events> {
   }
 
   /** Disconnects the disks that were pulled or forgotten, or that need a new connection. */
-  async #recheckConnections(): Promise<void> {
+  async #recheckConnections({ repairs = false } = {}): Promise<void> {
     for (const disk of this.connected) {
       // A shared backup wasn't claimed. Once its last sharer is gone, connecting it again does that.
       const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
       const isForgotten = this.known.get(disk.id)?.isForgotten;
-      const staysConnected = !isForgotten && !needsClaim && (await disk.isThere());
+      const isUsable = !isForgotten && !needsClaim && (await disk.isThere());
+      const staysConnected = isUsable && (!repairs || (await this.#repair(disk)));
       if (staysConnected) await this.#refreshSeparation(disk);
       else await this.#disconnect(disk);
     }

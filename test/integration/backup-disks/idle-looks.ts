@@ -3,12 +3,21 @@ import { cp, rename, writeFile } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { randomId } from '../../../lib/ids.ts';
 import { Gate } from '../../../storage/gate/gate.ts';
-import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
+import {
+  caughtUp,
+  fill,
+  laptopWithDisk,
+  musicOn,
+  onDisk,
+  song,
+  withMusic,
+} from '../../fixtures/backups/backup-disks.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const LOOK_MS = 5_000;
-const UNPLUGGED_WITHIN_MS = 30_000;
+const UNPLUGGED_WITHIN_MS = 15_000;
 
 /** @returns the paths of the files in this folder that are opened from now on */
 function watchOpens(t: Test, folder: string): string[] {
@@ -52,3 +61,43 @@ t.test("a disk that is swapped for a stranger's between two looks is not written
   t.strictSame(await musicOn(disk), before);
   t.equal((await laptop.peer.core.session()).backupDisks.connected.length, 0);
 });
+
+t.test('a new song reaches a disk that has been idle, without waiting for a look', async (t) => {
+  const { laptop, disk, clock } = await laptopWithDisk(t);
+  await clock.skip(60_000);
+  await settled(laptop);
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.equal(...(await eventually(async () => 'new.flac' in (await musicOn(disk)), true)));
+});
+
+for (const ending of ['is pulled there', 'loses its computer'])
+  t.test(`others don't poll for a disk that is in use, and find it within 5 s after it ${ending}`, async (t) => {
+    const { laptop, disk, drawer } = await laptopWithDisk(t);
+    const clock = new SkippingClock();
+    let looks = 0;
+    const listDrives = async (): Promise<string[]> => {
+      looks += 1;
+      return [drawer];
+    };
+    const desk = await withMusic(t, 'desk', {}, { clock, listDrives });
+    const { backupDisks, members } = await desk.peer.core.session();
+    await caughtUp(laptop, desk);
+    const passLook = async (): Promise<void> => {
+      await clock.skip(LOOK_MS);
+      await settled(desk);
+    };
+
+    await passLook();
+    looks = 0;
+    for (let i = 0; i < 3; i++) await passLook();
+    t.equal(looks, 0);
+
+    if (ending === 'loses its computer') {
+      await laptop.peer.stop();
+      await eventually(async () => [...members.online()].length, 0);
+    }
+    await rename(disk, drawer);
+    if (ending === 'is pulled there') await caughtUp(laptop);
+    await passLook();
+    t.equal(backupDisks.connected.length, 1);
+  });

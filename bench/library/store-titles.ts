@@ -3,7 +3,7 @@
 import { dirname, join } from 'node:path';
 import type { Test } from 'tap';
 import { contentId, type EpochId, type PeerId, type SongId } from '../../lib/ids.ts';
-import { PlaylistFiles } from '../../peer/library/playlist-files.ts';
+import { matchSongs } from '../../peer/library/playlist-files.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
@@ -77,7 +77,7 @@ for (let first = 0; first < operations.length; first += 1_000)
 const catalog = new Catalog({ store, self, onError: console.error });
 catalog.load();
 await catalog.loaded;
-const matcher = new PlaylistFiles({ folders: () => [], files: new FileStore(database), catalog: async () => catalog });
+const among = { files: new FileStore(database), catalog };
 
 /** A song's fields in each kind of export. Other recordings keep the length, which is the harder case. */
 const EXPORTS: Readonly<Record<string, (song: Song, i: number) => PlaylistEntry>> = {
@@ -92,7 +92,10 @@ const EXPORTS: Readonly<Record<string, (song: Song, i: number) => PlaylistEntry>
 const percent = (part: number, whole: number): string => `${part} of ${whole} (${((100 * part) / whole).toFixed(2)}%)`;
 console.log(`${songs.length} songs in the library, seed ${seed}`);
 for (const [kind, exported] of Object.entries(EXPORTS)) {
-  const found = await matcher.match(cases.map(({ entry }, i) => exported(entry, i)));
+  const found = await matchSongs(
+    cases.map(({ entry }, i) => exported(entry, i)),
+    among,
+  );
   let right = 0;
   let wrong = 0;
   let namesakes = 0;
@@ -118,7 +121,10 @@ for (const [kind, exported] of Object.entries(EXPORTS)) {
 const cpuBefore = process.cpuUsage();
 for (let first = 0; first < MISSES; first += BATCH) {
   const some = Array.from({ length: BATCH }, (_, i) => rest[(first + i) % rest.length] as Song);
-  await matcher.match(some.map(({ artist, title }) => ({ artist, title: `${title} Again - 2011 Remaster` })));
+  await matchSongs(
+    some.map(({ artist, title }) => ({ artist, title: `${title} Again - 2011 Remaster` })),
+    among,
+  );
 }
 const { user, system } = process.cpuUsage(cpuBefore);
 console.log(`${MISSES} missing songs by artists in the library: ${Math.round((user + system) / 1_000)} ms of CPU`);

@@ -3,17 +3,19 @@ import { dirname, resolve } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { withGate } from '../../storage/gate/gates.ts';
+import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { isWithin } from '../../storage/scanner/folders/folder-look.ts';
+import type { Scanner } from '../../storage/scanner/scanner.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { knownSongs, type KnownSongsOptions } from '../user-data/playlists/files/known-songs.ts';
 import { inTurns, matchEntries } from '../user-data/playlists/files/match.ts';
-import { listingsBelow, namesBeside, playlistsIn, readPlaylistBytes } from './playlist-search.ts';
+import { namesBeside, readPlaylistBytes } from './playlist-bytes.ts';
 
 export interface PlaylistFilesOptions {
   /** Music folders. */
   readonly folders: () => readonly string[];
+  readonly scanner: Pick<Scanner, 'givenPathsOf' | 'playlistPaths'>;
   readonly files: Pick<FileStore, 'get' | 'paths' | 'pathsOfFile' | 'pathsWithCue'>;
   readonly catalog: () => Promise<Pick<Catalog, 'library' | 'search' | 'song'>>;
 }
@@ -46,26 +48,35 @@ export class PlaylistFiles {
     this.#options = options;
   }
 
-  /** Paths of the playlist files in the music folders. */
-  async offered(): Promise<string[]> {
-    const found: string[][] = [];
-    for (const root of this.#options.folders())
-      found.push(playlistsIn(await withGate(root, () => listingsBelow(root))));
+  /** Paths of the playlist files in the music folders. @param folder a real path that the scanner looks at first */
+  async offered(folder?: string): Promise<string[]> {
+    const { scanner } = this.#options;
+    const { paths } = await scanner.playlistPaths(folder);
     // A music folder may be inside another one.
-    return [...new Set(found.flat())].sort();
+    return [...new Set(paths.flatMap((path) => scanner.givenPathsOf(path)))].sort();
   }
 
   /** Content of one of these files. Throws NOT_FOUND for any other file. */
   async read(path: string): Promise<Uint8Array> {
-    if (!(await this.offered()).includes(path))
+    if (!(await this.#isOffered(path)))
       throw new PeerError('NOT_FOUND', `there is no playlist ${path} in this computer's music folders`);
     return (await readPlaylistBytes(path)).bytes;
   }
 
+  /** The scanner may not have seen a file yet that another computer has just put on a share. */
+  async #isOffered(path: string): Promise<boolean> {
+    if ((await this.offered()).includes(path)) return true;
+    const folder = this.#isInMusicFolder(path) ? await lookUpRealPath(dirname(resolve(path))) : undefined;
+    return folder !== undefined && (await this.offered(folder)).includes(path);
+  }
+
+  #isInMusicFolder(path: string): boolean {
+    return isWithin(dirname(resolve(path)), new Set(this.#options.folders()));
+  }
+
   /** The names in a playlist file's folder; undefined outside the music folders. */
   async namesBeside(path: string): Promise<string[] | undefined> {
-    const isShared = isWithin(dirname(resolve(path)), new Set(this.#options.folders()));
-    return isShared ? namesBeside(resolve(path)).catch(() => undefined) : undefined;
+    return this.#isInMusicFolder(path) ? namesBeside(resolve(path)).catch(() => undefined) : undefined;
   }
 
   /** Finds the song for each entry; undefined if nobody has it.

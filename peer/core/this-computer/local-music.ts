@@ -20,6 +20,7 @@ import { isOriginal } from '../../../storage/files/verify-original.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
+import type { PlaylistPaths } from '../../../storage/scanner/folders/playlist-paths.ts';
 import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
 import { type LostPlace, Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
@@ -397,6 +398,8 @@ export class OwnMusic implements MachineMusic {
   readonly unreadableFolders = (): readonly string[] | undefined =>
     this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
   readonly roots = (): Promise<readonly string[]> => this.#scanner.roots();
+  readonly playlistPaths = (folder?: string): Promise<PlaylistPaths> => this.#scanner.playlistPaths(folder);
+  readonly givenPathsOf = (real: string): string[] => this.#scanner.givenPathsOf(real);
   /** Checks the music folders again, and returns those that can be read. */
   readonly presentRoots = async (): Promise<readonly string[]> => {
     await this.lookForFolders();

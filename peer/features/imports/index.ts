@@ -54,7 +54,7 @@ function openFollowedFiles({ core, music, clock, tasks, trouble, shutdown }: Fea
       return music.files.pathsOfSong(song?.shown.description.song ?? id);
     },
     self: () => core.id,
-    roots: music.roots,
+    playlistPaths: music.playlistPaths,
     folders: () => core.folders.paths,
     secret: () => core.token,
     people: () => core.people((people) => people),

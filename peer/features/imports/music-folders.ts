@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { NotResponding } from '../../../storage/gate/gate.ts';
 import { RatingReader } from '../../../storage/scanner/ratings/rating-reader.ts';
-import { namesBeside, readPlaylistBytes } from '../../library/playlist-search.ts';
+import { namesBeside, readPlaylistBytes } from '../../library/playlist-bytes.ts';
 import { resolvedIn } from '../../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import type { FormatRecord } from './readers/records.ts';

@@ -101,7 +101,7 @@ const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): b
 /** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
 function withoutContent(path: string, listing: Listing, exclusion: string | undefined): Listing {
   const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
-  const nothing = { files: [], folders: [], artistFiles: [], unscanned: [], loneSheets: [], deadLinks: [], unreadable: [] };
+  const nothing = { files: [], folders: [], artistFiles: [], unscanned: [], playlists: [], loneSheets: [], deadLinks: [], unreadable: [] };
   return { ...listing, ...nothing, leftOut };
 }
 
@@ -250,14 +250,17 @@ export class FolderLook {
     const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
     const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
-    this.#folders.add(place, { files: listing.files, isEmpty: isEmpty(contents.listing), isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
+    this.#folders.add(place, { files: listing.files, isEmpty: isEmpty(contents.listing), isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, playlists: listing.playlists, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     if (await this.#deniesEntry(path, listing)) this.#warnOf({ path, reason: PERMISSION_DENIED });
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
     const below = { isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
     for (const folder of listing.folders) {
-      if (await this.#isElsewhere(folder)) continue;
+      if (await this.#isElsewhere(folder)) {
+        if (!folder.link) this.#folders.addSecondName(folder);
+        continue;
+      }
       const disk = diskOf(folder, place);
       if (disk === folder.path) this.#options.gates?.add(disk);
       // A disk has to be seen connected once for its pulling to be recognised.

@@ -14,6 +14,7 @@ import { HeldSongs } from './held-songs.ts';
 import { KnownFolders } from './known-folders.ts';
 import { LookSigns } from './look-signs.ts';
 import { type Judgement, MissingFiles } from './missing-files.ts';
+import { type PlaylistPaths, playlistPathsIn } from './playlist-paths.ts';
 import { outermostOf } from './unreadable-folders.ts';
 
 export interface Look extends Omit<Findings, 'missing' | 'present'>, Judgement {
@@ -88,6 +89,10 @@ export class FolderTree {
 
   get unscanned(): ReadonlyMap<string, readonly string[]> {
     return this.#folders.unscanned;
+  }
+
+  playlistPaths(): PlaylistPaths {
+    return playlistPathsIn(this.#folders, this.#options.roots);
   }
 
   get filesOnOtherDisks(): readonly string[] {

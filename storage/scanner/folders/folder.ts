@@ -14,7 +14,7 @@ import { isAudioExtension } from '../formats/formats.ts';
 import { SIGNATURE_BYTES, unsupportedFormatOf } from '../formats/unsupported.ts';
 import { DISC } from '../tags/path-words.ts';
 import { type ArtistFile, artistFilesIn } from './artist-files.ts';
-import { exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
+import { conflictOriginalOf, exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
 
 /**
  * Folders in which systems keep deleted files, old versions and indexes. Each name is exactly what the system writes, because
@@ -95,6 +95,8 @@ export interface Listing {
   readonly artistFiles: readonly ArtistFile[];
   /** The names of the visible files that are not among `files`, such as covers and booklets. */
   readonly unscanned: readonly string[];
+  /** The names of the playlist files among those, without links and conflict copies. */
+  readonly playlists: readonly string[];
   /** Cue sheets in a folder without audio files. */
   readonly loneSheets: readonly Problem[];
   /** Links that dangle or loop. */
@@ -275,7 +277,18 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
     .filter((entry) => entry.isFile() || entry.isSymbolicLink())
     .map(({ name }) => name)
     .filter((name) => !listed.has(name) && !isHidden(name) && !LITTER.test(name));
-  return { files: shared, folders, artistFiles, unscanned, loneSheets, deadLinks, unreadable, leftOut, ...rules, hidden };
+  return { files: shared, folders, artistFiles, unscanned, playlists: playlistsAmong(entries), loneSheets, deadLinks, unreadable, leftOut, ...rules, hidden };
+}
+
+const PLAYLIST = /\.(?:m3u8?|pls|xspf|wpl|zpl|nsp)$/i;
+
+/** A sync tool's conflict copy is skipped if its original is beside it. */
+function playlistsAmong(entries: readonly FolderEntry[]): string[] {
+  const isCopy = (name: string): boolean => {
+    const original = conflictOriginalOf(name);
+    return original !== undefined && entries.some((entry) => entry.name === original);
+  };
+  return entries.filter((entry) => PLAYLIST.test(entry.name) && entry.isFile()).map(({ name }) => name).filter((name) => !isHidden(name) && !isCopy(name));
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */

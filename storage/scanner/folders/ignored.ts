@@ -29,6 +29,8 @@ export function withoutIgnored(folder: string, listing: Listing, rules: IgnoreRu
       leftOut.push({ kind: 'held', path, reason: `matches ${pathOf(by)}, but is still shared until you confirm` });
     else if (files.delete(path)) leftOut.push({ kind: 'file', path, reason: ignoredReason(path, by) });
   }
+
   const unscanned = listing.unscanned.filter((name) => match(name) === undefined);
-  return { ...listing, unscanned, files: listing.files.filter(({ path }) => files.has(path)), leftOut };
+  const playlists = listing.playlists.filter((name) => match(name) === undefined);
+  return { ...listing, unscanned, playlists, files: listing.files.filter(({ path }) => files.has(path)), leftOut };
 }

@@ -1,7 +1,7 @@
 // The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
 import { dirname } from 'node:path';
 import { type ArtistFile, type GuestFiles, guestFilesOf } from './artist-files.ts';
-import { deviceOf, identityOf, type Place, type SeenFile, type StatOf } from './folder.ts';
+import { deviceOf, identityOf, type Place, type SeenFile, type SeenFolder, type StatOf } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
 import type { IgnoreRules } from './ignore-rules.ts';
 import type { LeftOut } from './left-out.ts';
@@ -13,6 +13,7 @@ interface Findings {
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
   readonly unscanned: readonly string[];
+  readonly playlists: readonly string[];
   readonly rules: IgnoreRules;
   readonly artistFiles: readonly ArtistFile[];
   /** Its own artist pictures, if it has no songs or subfolders. */
@@ -34,6 +35,10 @@ export class KnownFolders {
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   /** `Listing.unscanned` of each folder. */
   readonly unscanned = new Map<string, readonly string[]>();
+  /** `Listing.playlists` of the folders that have any. */
+  readonly playlists = new Map<string, readonly string[]>();
+  /** By parent, the folders that aren't links and weren't listed, because they belong to another path. */
+  readonly secondNames = new Map<string, readonly SeenFolder[]>();
   readonly #rules = new Map<string, IgnoreRules>();
   readonly #artistFiles = new Map<string, readonly ArtistFile[]>();
   readonly #guestFiles = new Map<string, readonly ArtistFile[]>();
@@ -50,13 +55,14 @@ export class KnownFolders {
   }
 
   add(place: Place, findings: Findings): void {
-    const { files = [], isEmpty, isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles } = findings;
+    const { files = [], isEmpty, isExcluded, leftOut, unscanned, playlists, rules, artistFiles, guestFiles } = findings;
     this.#disown(place.path);
     this.#places.set(place.path, place);
 
     if (isEmpty) this.#empty.add(place.path);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
     if (unscanned.length > 0) this.unscanned.set(place.path, unscanned);
+    if (playlists.length > 0) this.playlists.set(place.path, playlists);
     if (rules.length > 0) this.#rules.set(place.path, rules);
     if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     if (guestFiles?.length) this.#guestFiles.set(place.path, guestFiles);
@@ -69,6 +75,12 @@ export class KnownFolders {
     // Another path to an excluded folder may be shared.
     if (isExcluded) this.#excluded.add(place.path);
     else this.#owners.set(place.identity, place.path);
+  }
+
+  /** It is remembered until its parent is added again. */
+  addSecondName(folder: SeenFolder): void {
+    const parent = dirname(folder.path);
+    this.secondNames.set(parent, [...(this.secondNames.get(parent) ?? []), folder]);
   }
 
   #musicFolderOf(place: Place): Place {
@@ -125,6 +137,8 @@ export class KnownFolders {
 
     this.#leftOut.delete(path);
     this.unscanned.delete(path);
+    this.playlists.delete(path);
+    this.secondNames.delete(path);
     this.#rules.delete(path);
     this.#guestFiles.delete(path);
     this.#artistFiles.delete(path);

@@ -1,6 +1,6 @@
 // Finds the real paths of the music folders. Songs are known by those, so a folder that can't be resolved for now
 // must not look as if it had been removed.
-import { join, parse, resolve, sep } from 'node:path';
+import { join, parse, relative, resolve, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { realpath } from '../../gate/fs.ts';
@@ -71,6 +71,12 @@ export class MusicRoots {
     const isStray = (folder: string): boolean => !explained.has(folder) && !all.some((root) => isBelow(root, folder));
     const kept = isInDoubt ? index.folders().filter(isStray) : [];
     return { roots: all.filter((path) => !nested.includes(path)), nested, kept };
+  }
+
+  /** The paths of a file below the music folders as they were given, which may be links. */
+  givenPathsOf(real: string): string[] {
+    const around = this.#folders.filter(({ target }) => isBelow(real, target));
+    return around.map(({ path, target }) => (path === target ? real : join(path, relative(target, real))));
   }
 
   async #resolve(folder: Folder): Promise<void> {

@@ -141,6 +141,23 @@ t.test('an unreadable subfolder removes nothing, even if its parent is renamed',
   t.same(...(await shows(attic.api, found(renamed))));
 });
 
+t.test('the offered mixes follow the files', async (t) => {
+  const folders = await homeWithMix(t);
+  const { music, mix } = folders;
+  const attic = await computer(t, 'attic', folders);
+  const offers = async () => (await attic.api.get('folders/mixes?profile=Anna')).map(({ name }: any) => name);
+  t.same(await offers(), ['Wedding']);
+
+  writeSong(join(mix, '5 unseen.wav'), 4);
+  t.same(...(await eventually(offers, [])), 'a retagged file');
+  writeSong(join(mix, '6.wav'), 6);
+  t.same(...(await eventually(offers, ['Wedding'])), 'a new file');
+  renameSync(mix, join(music, 'Party'));
+  t.same(...(await eventually(offers, ['Party'])), 'a renamed folder');
+  rmSync(join(music, 'Party', '6.wav'));
+  t.same(...(await eventually(offers, [])), 'a removed file');
+});
+
 t.test('mixes are only offered, a cue sheet is expanded, and an older copy is not taken for the folder', async (t) => {
   const folders = await homeWithMix(t);
   const { music, mix } = folders;

@@ -19,6 +19,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
 import { simulateOneDrive } from '../../fixtures/faults/one-drive.ts';
 import { replace } from '../../fixtures/replace.ts';
+import { playlistPathsBelow } from '../../fixtures/music/playlist-paths.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
@@ -68,7 +69,7 @@ t.test('playlist files are found and read, but not through links', async (t) => 
   const path = join(root, 'Lists', 'a.m3u');
   // Windows needs a privilege for links to files.
   if (process.platform !== 'win32') symlinkSync(path, join(root, 'link.m3u'));
-  const files = new FollowableFiles({ roots: async () => [root], secret: () => '' });
+  const files = new FollowableFiles({ playlistPaths: playlistPathsBelow(root), secret: () => '' });
   await files.search();
   t.strictSame(files.paths, [path]);
   t.equal((await files.read(path)).entries.length, 1);

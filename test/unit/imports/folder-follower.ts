@@ -9,6 +9,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/parts/people.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
+import { playlistPathsBelow } from '../../fixtures/music/playlist-paths.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const songOf = (number: number) => contentId<SongId>(`${number}`);
@@ -27,7 +28,7 @@ async function followedFolder(t: Test) {
     roots: async () => [folder],
     scanSettled: async () => undefined,
   };
-  const files = new FollowableFiles({ roots: music.roots, secret: () => 'secret' });
+  const files = new FollowableFiles({ playlistPaths: playlistPathsBelow(folder), secret: () => 'secret' });
   const { people } = annasThings([0, 1, 2].map(songOf));
   const { playlists } = people;
   const reading = await readFolder(folder, music as never, files);

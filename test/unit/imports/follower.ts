@@ -12,6 +12,7 @@ import { ManualClock } from '../../fixtures/clocks.ts';
 import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/parts/people.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
+import { playlistPathsBelow } from '../../fixtures/music/playlist-paths.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const NAMES = ['heron.mp3', 'otter.mp3', 'willow.mp3'];
@@ -40,7 +41,7 @@ function startFollower(t: Test, files: FollowableFiles, people: People): () => P
 async function followedFile(t: Test) {
   const folder = temporaryFolder(t);
   const path = join(folder, 'Road trip.m3u');
-  const newFiles = () => new FollowableFiles({ roots: async () => [folder], secret: () => 'secret' });
+  const newFiles = () => new FollowableFiles({ playlistPaths: playlistPathsBelow(folder), secret: () => 'secret' });
   const files = newFiles();
   const { people, written } = annasThings(NAMES.map((name) => songOf(name)));
   const { following } = people.playlists;

@@ -11,6 +11,7 @@ import { sourceChange, statusChange } from '../../../peer/user-data/playlists/fo
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { ANNAS_PLAYLIST, annasThings, HERE } from '../../fixtures/parts/people.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
+import { playlistPathsBelow } from '../../fixtures/music/playlist-paths.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const LAPTOP = contentId<PeerId>('laptop');
@@ -31,7 +32,7 @@ async function followedOnLaptop(t: Test) {
     currentComputer: (peer) => (peer === LAPTOP && forgotten.includes(peer) ? HERE : peer),
   });
   const { playlists } = people;
-  const laptop = new FollowableFiles({ roots: async () => [], secret: () => 'laptop' });
+  const laptop = new FollowableFiles({ playlistPaths: playlistPathsBelow(), secret: () => 'laptop' });
   const file = await laptop.read(writePlaylist(temporaryFolder(t), 'Dusk'));
   const songs = [contentId<SongId>('Dusk')];
   await playlists.following.start(ANNAS_PLAYLIST, { ...file, songs, owner: profileNamed('Anna'), created: undefined });
@@ -78,7 +79,7 @@ t.test("the replacement takes neither an edited copy nor another album's file wi
     self: () => HERE,
     clock: { ...systemClock, after: (_, wake) => systemClock.after(0, wake) },
     tasks: testTasks({ clock: new ManualClock() }),
-    files: new FollowableFiles({ roots: async () => [music], secret: () => 'here' }),
+    files: new FollowableFiles({ playlistPaths: playlistPathsBelow(music), secret: () => 'here' }),
     people: async () => people,
     isUpToDate: async () => true,
     match: async (entries) => entries.map(({ path = '' }) => contentId<SongId>(dirname(relative(music, path)))),

@@ -1,5 +1,4 @@
 // Which songs a playlist means: files here by the ends of their paths, and songs of other machines by their tags.
-import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { type PeerId, randomEpochId, type SongId } from '../../../lib/ids.ts';
 import { encodeHolding, type FileDescription, holdingKey } from '../../../lib/music/song.ts';
@@ -7,7 +6,6 @@ import type { PlaylistEntry } from '../../../peer/user-data/playlists/files/entr
 import { knownSongs } from '../../../peer/user-data/playlists/files/known-songs.ts';
 import { matchEntries } from '../../../peer/user-data/playlists/files/match.ts';
 import { readPlaylistFile } from '../../../peer/user-data/playlists/files/read.ts';
-import { PlaylistFiles } from '../../../peer/library/playlist-files.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { Catalog } from '../../../storage/library/catalog.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -268,28 +266,6 @@ t.test('a whole file: what nobody has stays with its text', async (t) => {
     '#EXTM3U\r\n#EXTINF:-1,Nora Feld - Boats\r\nE:\\Nora Feld\\Boats.mp3\r\n#EXTINF:-1,Cat Hill - Gone\r\nE:\\Gone.mp3\r\n#EXTINF:-1,Ivo Stern - Harbour\r\nE:\\1.mp3\r\nE:\\Nora Feld\\Boats.mp3';
   const { entries } = readPlaylistFile(Buffer.from(file), 'a.m3u');
   t.strictSame(await find(entries), ['/music/Nora Feld/Boats.mp3', undefined, 'harbour', '/music/Nora Feld/Boats.mp3']);
-});
-
-t.test('only playlist files in the music folders are offered and read', async (t) => {
-  const folder = t.testdir({
-    'private.m3u': 'no',
-    music: { 'a.m3u': 'a.mp3', 'a.mp3': 'sound', more: { 'b.PLS': '[playlist]' } },
-  });
-  const folders = [join(folder, 'missing'), join(folder, 'music')];
-  const unused = () => Promise.reject(new Error('not asked for'));
-  const playlists = new PlaylistFiles({
-    folders: () => folders,
-    files: { get: unused, paths: unused, pathsOfFile: unused } as never,
-    catalog: unused,
-  });
-  t.same(
-    await playlists.offered(),
-    [join(folder, 'music/a.m3u'), join(folder, 'music/more/b.PLS')],
-    'those of one folder, though another is missing',
-  );
-  t.equal(Buffer.from(await playlists.read(join(folder, 'music/a.m3u'))).toString(), 'a.mp3');
-  for (const path of ['private.m3u', 'music/../private.m3u', 'music/a.mp3'])
-    await t.rejects(playlists.read(`${folder}/${path}`), { code: 'NOT_FOUND' }, path);
 });
 
 t.test("the same album and file name under another artist's folder is another song", async (t) => {

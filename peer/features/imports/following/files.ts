@@ -7,14 +7,9 @@ import { readText } from '../../../../lib/text/decode.ts';
 import type { FileProblem } from '../../../../lib/user-data/file-problems.ts';
 import { stat } from '../../../../storage/gate/fs.ts';
 import { withGate } from '../../../../storage/gate/gates.ts';
+import type { PlaylistPaths } from '../../../../storage/scanner/folders/playlist-paths.ts';
 import { isAudioExtension } from '../../../../storage/scanner/formats/formats.ts';
-import {
-  type Listings,
-  listingsBelow,
-  namesBeside,
-  playlistsIn,
-  readPlaylistBytes,
-} from '../../../library/playlist-search.ts';
+import { namesBeside, readPlaylistBytes } from '../../../library/playlist-bytes.ts';
 import { endsInTrack } from '../../../user-data/playlists/files/location.ts';
 import { calledBy } from '../../../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../../user-data/playlists/files/read.ts';
@@ -22,8 +17,8 @@ import type { FileSource } from '../../../user-data/playlists/follow-records.ts'
 import { contentHash, isFollowable, nameHash } from './file-ref.ts';
 
 export interface FollowableFilesOptions {
-  /** The real paths of the music folders. */
-  readonly roots: () => Promise<readonly string[]>;
+  /** As `Scanner.playlistPaths`. */
+  readonly playlistPaths: (folder?: string) => Promise<PlaylistPaths>;
   /** Keeps other computers from guessing a path from its hash. */
   readonly secret: () => string;
 }
@@ -73,8 +68,7 @@ export class FollowableFiles {
   readonly #options: FollowableFilesOptions;
   /** The files that the last search found, by their readers (see `readerOf`). */
   #paths = new Map<string, string>();
-  /** By music folder. */
-  #listings = new Map<string, Listings>();
+  #isAnyFolderAway = false;
 
   constructor(options: FollowableFilesOptions) {
     this.#options = options;
@@ -95,22 +89,15 @@ export class FollowableFiles {
 
   /** Whether a music folder was unreadable or bare in the last search, as it is while its disk is unplugged. */
   get isAnyFolderAway(): boolean {
-    return [...this.#listings.values()].some((listings) => listings.size <= 1 && playlistsIn(listings).length === 0);
+    return this.#isAnyFolderAway;
   }
 
-  /** @param changed the folders to list again, besides new ones. Default: all. */
-  async search(changed?: readonly string[]): Promise<void> {
-    const listings = new Map<string, Listings>();
-    for (const root of await this.#options.roots()) {
-      const unchanged = changed && this.#listings.get(root);
-      // A folder without a listing may be new, so its parent is listed again.
-      for (const folder of changed ?? []) if (!unchanged?.delete(folder)) unchanged?.delete(dirname(folder));
-      listings.set(root, await withGate(root, () => listingsBelow(root, unchanged)).catch(() => new Map()));
-    }
+  /** Takes over what the scanner knows. @param folder one that it should look at first */
+  async search(folder?: string): Promise<void> {
+    const { paths, isAnyFolderAway } = await this.#options.playlistPaths(folder);
     const readers = new Map(Array.from(this.#paths, ([reader, path]) => [path, reader]));
-    const paths = [...listings.values()].flatMap(playlistsIn).filter(isFollowable);
-    this.#listings = listings;
-    this.#paths = new Map(paths.map((path) => [readers.get(path) ?? this.readerOf(path), path]));
+    this.#paths = new Map(paths.filter(isFollowable).map((path) => [readers.get(path) ?? this.readerOf(path), path]));
+    this.#isAnyFolderAway = isAnyFolderAway;
   }
 
   /** @throws PeerError if it is no complete playlist, or the file system's error */

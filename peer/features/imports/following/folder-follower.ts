@@ -1,5 +1,6 @@
 // Keeps playlists the same as their folders on this computer, each time the scanner has finished its work.
 import { dirname } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { Task } from '../../../../lib/async/task.ts';
 import { codeOf } from '../../../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
@@ -12,6 +13,8 @@ import { lacksSongsOf, movedFile } from './moved-file.ts';
 
 /** A moved folder is sought around the files of this many of its songs. */
 const SAMPLE_SONGS = 10;
+/** Other requests get a turn after this many paths have been hashed. */
+const HASHES_AT_ONCE = 1_000;
 
 export interface FolderFollowerOptions extends Omit<FollowerOptions, 'match'> {
   readonly music: ScannedMusic;
@@ -45,8 +48,13 @@ export class FolderFollower {
 
   async search(): Promise<ReadonlyMap<string, string>> {
     const { music, files } = this.#options;
-    this.#paths = new Map((await scannedFolders(music)).map((path) => [files.readerOf(path), path]));
-    return this.#paths;
+    const paths = new Map<string, string>();
+    for (const path of await scannedFolders(music)) {
+      paths.set(files.readerOf(path), path);
+      if (paths.size % HASHES_AT_ONCE === 0) await setImmediate();
+    }
+    this.#paths = paths;
+    return paths;
   }
 
   async #update(signal: AbortSignal): Promise<void> {

@@ -13,9 +13,6 @@ import { ANY_FOLDER } from '../../../user-data/playlists/follow-records.ts';
 import { type FollowableFiles, placeOf, type ReadFile } from './files.ts';
 import { inNaturalOrder } from './path-order.ts';
 
-/** A folder looks like a mix if its own files come from this many albums. */
-const MIX_ALBUMS_MIN = 5;
-
 export interface ScannedMusic {
   readonly files: FileStore;
   readonly hasChangesToScan: boolean;
@@ -53,21 +50,11 @@ function mayLackSongs(folder: string, { hasChangesToScan, scanning, problems, fo
 
 export async function scannedFolders(music: ScannedMusic): Promise<string[]> {
   const roots = new Set(await music.roots());
-  const withFiles = new Set<string>();
-  for await (const paths of music.files.paths()) for (const path of paths) withFiles.add(dirname(path));
-  return [...new Set([...withFiles].flatMap(foldersUpFrom))].filter((folder) => isWithin(folder, roots));
-}
-
-export async function mixFolders({ files }: ScannedMusic): Promise<string[]> {
-  const albums = new Map<string, Set<string>>();
-  for await (const paths of files.paths()) {
-    for (const file of await files.getMany(paths)) {
-      if (!file?.description?.tags.album) continue;
-      const folder = dirname(file.path);
-      albums.set(folder, (albums.get(folder) ?? new Set<string>()).add(file.description.tags.album));
-    }
-  }
-  return inNaturalOrder([...albums].flatMap(([folder, { size }]) => (size >= MIX_ALBUMS_MIN ? folder : [])));
+  const folders = new Set<string>();
+  for await (const paths of music.files.paths())
+    for (const folder of new Set([...new Set(paths.map(dirname))].flatMap(foldersUpFrom)))
+      if (isWithin(folder, roots)) folders.add(folder);
+  return [...folders];
 }
 
 /** @throws PeerError NOT_FOUND, TOO_LARGE */

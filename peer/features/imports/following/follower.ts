@@ -118,11 +118,7 @@ export class Follower {
     const { following } = people.playlists;
     const { files } = this.#options;
 
-    // The whole tree is walked only as often as the scanner walks it. The folders of followed files are always listed,
-    // so that both ends of a move are seen at once.
-    const followed = [...this.#paths.values()].flatMap((path) => (path ? dirname(path) : []));
-    if (scanned === 'all') await files.search();
-    else if (scanned.size > 0) await files.search([...new Set([...scanned, ...followed])]);
+    if (scanned === 'all' || scanned.size > 0) await files.search();
 
     const ids = following.all().filter((id) => !following.isFolder(id));
     const before = this.#paths;

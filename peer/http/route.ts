@@ -3,6 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Api } from '../../lib/api/index.ts';
 import type { RouteName } from '../../lib/api/request.ts';
 import type { InputPart, ResponseOf, Validated } from '../../lib/api/route.ts';
+import type { LazyList } from '../../lib/collections/lazy-list.ts';
 import type { Core } from '../core/core.ts';
 import type { Access } from './auth/access.ts';
 import type { JoinAttempts } from './auth/join-attempts.ts';
@@ -42,8 +43,17 @@ export interface RouteCall<R> extends RouteContext {
 /** One part of a route's validated input, for helpers of its handler. */
 export type InputOf<Name extends RouteName, Part extends InputPart> = Validated<Api[Name], Part>;
 
+type OrLazy<Value> = Value extends readonly (infer Item)[] ? Value | LazyList<Item> : Value;
+
+/** A response, in which the lists at the top may be lazy. */
+type Streamable<Response> = Response extends readonly unknown[]
+  ? OrLazy<Response>
+  : Response extends object
+    ? { readonly [Field in keyof Response]: OrLazy<Response[Field]> }
+    : Response;
+
 export type Handlers<Table> = {
   readonly [Name in keyof Table]: (
     call: RouteCall<Table[Name]>,
-  ) => ResponseOf<Table[Name]> | Promise<ResponseOf<Table[Name]>>;
+  ) => Streamable<ResponseOf<Table[Name]>> | Promise<Streamable<ResponseOf<Table[Name]>>>;
 };

@@ -1,6 +1,7 @@
 // Helpers that several subjects' handlers share.
 import type { WrittenJson } from '../../lib/api/fields.ts';
 import type { MissingJson, SongJson } from '../../lib/api/songs.ts';
+import { LazyList } from '../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
@@ -56,26 +57,39 @@ export const pageOf = <T>(
   { limit = HTTP_PAGE_SONGS_MAX, offset = 0 }: Partial<Page>,
 ): readonly T[] => all.slice(offset, offset + limit);
 
-/** Adds to each entry its song, as the library shows it. */
-export async function withSongs<T extends { readonly songId: SongId }>(
-  core: Core,
-  entries: readonly T[],
-): Promise<(T & { readonly song: SongJson | null })[]> {
-  const songs = await core.songs.getMany(entries.map(({ songId }) => songId));
-  return entries.map((entry, i) => ({ ...entry, song: songs[i] ?? null }));
+interface SongEntry {
+  readonly songId: SongId;
 }
 
-/** Like `withSongs`, and adds the last known tags of songs whose files are gone. */
-export async function withSongsOrTags<T extends { readonly songId: SongId }>(
+type WithSong<T> = T & { readonly song: SongJson | null; readonly missing?: MissingJson };
+
+/** Returns a function that adds to each entry its song, as the library shows it.
+ *  @param withTags whether to add the last known tags of songs whose files are gone */
+export async function songAdder(
+  core: Core,
+  { withTags }: { readonly withTags: boolean },
+): Promise<<T extends SongEntry>(entries: readonly T[]) => Promise<WithSong<T>[]>> {
+  const read = await core.songs.reader();
+  const { recordings } = (await core.session()).catalog;
+
+  return async (entries) => {
+    const songs = await read(entries.map(({ songId }) => songId));
+    return entries.map((entry, i) => {
+      const shown = Object.assign({}, entry, { song: songs[i] ?? null });
+      const tags = withTags && shown.song === null ? recordings.missing(entry.songId) : undefined;
+      if (tags === undefined) return shown;
+      const { artist, title, album, durationMs } = tags;
+      return { ...shown, missing: { artist, title, album, durationMs } };
+    });
+  };
+}
+
+export const withSongs = async <T extends SongEntry>(
   core: Core,
   entries: readonly T[],
-): Promise<(T & { readonly song: SongJson | null; readonly missing?: MissingJson })[]> {
-  const shown = await withSongs(core, entries);
-  const { recordings } = (await core.session()).catalog;
-  return shown.map((entry) => {
-    const tags = entry.song === null ? recordings.missing(entry.songId) : undefined;
-    if (tags === undefined) return entry;
-    const { artist, title, album, durationMs } = tags;
-    return { ...entry, missing: { artist, title, album, durationMs } };
-  });
-}
+): Promise<LazyList<WithSong<T>>> => LazyList.from(entries).mapSlices(await songAdder(core, { withTags: false }));
+
+export const withSongsOrTags = async <T extends SongEntry>(
+  core: Core,
+  entries: readonly T[],
+): Promise<LazyList<WithSong<T>>> => LazyList.from(entries).mapSlices(await songAdder(core, { withTags: true }));

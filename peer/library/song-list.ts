@@ -4,6 +4,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import type { SongLettersJson, SongListJson } from '../../lib/api/song-list.ts';
+import type { WithLazy } from '../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -23,7 +24,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
 import { type LibraryScope, scopeKey, songsWithin } from './libraries.ts';
-import { toSongsJson } from './song-json.ts';
+import { listSongs } from './song-json.ts';
 
 export interface SongListQuery {
   /** Search terms; '' for all songs. */
@@ -99,19 +100,17 @@ export class SongList {
   }
 
   /** @throws PeerError BAD_USAGE if liked songs are requested without a profile */
-  async page(query: SongListQuery, { limit, offset }: Page): Promise<SongListJson> {
-    const { catalog, people, isOnline } = this.#options;
+  async page(query: SongListQuery, { limit, offset }: Page): Promise<WithLazy<SongListJson, 'songs'>> {
+    const { people } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);
     const ids = Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song));
-    const shown = toSongsJson(ids, { library: await catalog.soFar(), isOnline });
     return {
       total: songs.length,
       durationMs,
       version,
-      songs: shown.map((song) => ({
-        ...song,
-        plays: people.plays.timesOf(song.id as SongId, query.profile),
-      })),
+      songs: listSongs(ids, this.#options).map((song) =>
+        Object.assign(song, { plays: people.plays.timesOf(song.id as SongId, query.profile) }),
+      ),
     };
   }
 

@@ -37,6 +37,6 @@ export const composerHandlers: Handlers<typeof composerRoutes> = {
     const composer = found(composersOf(library, scope).find(({ id }) => id === params.id) ?? null, 'composer');
 
     const songs = songsBy(composer, library).slice(offset, offset + limit);
-    return { composer: toComposerJson(composer, library), songs: await session.library.tracksOf(songs) };
+    return { composer: toComposerJson(composer, library), songs: session.library.tracksOf(songs) };
   },
 };

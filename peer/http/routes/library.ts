@@ -1,11 +1,14 @@
 // Routes for albums, artists and genres.
 import type { libraryRoutes } from '../../../lib/api/library.ts';
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { Page, ScopedPage } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { decadesOf } from '../../../lib/music/browsing.ts';
+import { albumOrOthers } from '../../../storage/library/other-songs.ts';
+import { inPlayingOrder } from '../../../storage/library/track-order.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
@@ -34,7 +37,9 @@ interface Ranked {
 export async function rankedSongs(core: Core, artist: string, listener: Profile | undefined): Promise<Ranked[]> {
   const { library, catalog } = await core.session();
   const libraries = await core.people((people) => librariesCovered(people, listener));
-  const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity, libraries })) ?? {};
+  const page = await library.songsOfArtist(artist, { offset: 0, limit: Infinity, libraries });
+  const songs = (await page?.songs.toArray()) ?? [];
+
   const histories = await core.people(({ plays }) => {
     const own = listener ? [[listener, plays.musicByRecording(listener)] as const] : [];
     return [...new Map([...plays.shared(), ...own]).values()];
@@ -82,7 +87,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     // The later year goes first, because a range that starts with its earlier year would reverse the list.
     const years = decade === undefined ? undefined : { from: decade + 9, to: decade };
     const filter = { artist, genre, computer, years, libraries: await librariesFor(call, query) };
-    return library.albums({
+    return library.lazyAlbums({
       words: wordsOf(query),
       respell,
       order,
@@ -105,11 +110,15 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   },
 
   'GET /api/albums/:id/chapters': async ({ params, core }) => {
-    const { library, catalog } = await core.session();
-    const ids = found(await library.album(params.id), 'album').tracks.map(({ id }) => id as SongId);
-    const songs = await catalog.songs(ids);
-    const files = ids.map((id, i) => ({ id, chapters: chaptersJsonOf(songs[i]) }));
-    return { files: files.filter(({ chapters }) => chapters.length > 0) };
+    const { catalog } = await core.session();
+    const album = found(albumOrOthers(await catalog.soFar(), params.id), 'album');
+    const files = LazyList.from(inPlayingOrder(album.songs).map(({ id }) => id)).mapSlices(async (ids) => {
+      const songs = await catalog.songs(ids);
+      return ids
+        .map((id, i) => ({ id, chapters: chaptersJsonOf(songs[i]) }))
+        .filter(({ chapters }) => chapters.length > 0);
+    });
+    return { files };
   },
 
   'GET /api/artists': async (call) => {
@@ -118,7 +127,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     const { library } = await core.session();
     const { respell, computer, albumArtists, letters } = query;
     const filter = { computer, albumArtists, libraries: await librariesFor(call, query) };
-    return library.artists(wordsOf(query), { ...pageOf(query), ...filter, respell, letters, songCovers: true });
+    return library.lazyArtists(wordsOf(query), { ...pageOf(query), ...filter, respell, letters, songCovers: true });
   },
 
   'GET /api/artists/:id': async (call) => {

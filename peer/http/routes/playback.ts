@@ -129,7 +129,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/queues/:person/:id/songs': async (call) => {
     const { queue } = await queueNamed(call, call.params);
-    return (await call.core.songs.getMany(queue.songs)).filter((song) => song !== null);
+    return call.core.songs.list(queue.songs);
   },
 
   'GET /api/queues/:person/:id/entries': async (call) => {

@@ -46,7 +46,7 @@ export const searchHandlers: Handlers<typeof searchRoutes> = {
     core.scans.request(words);
 
     const libraries = await librariesFor(call);
-    const songs = await core.songs.search(words, { limit, offset, libraries });
+    const songs = await core.songs.searchLazily(words, { limit, offset, libraries });
     const names =
       offset === 0 && words !== '' && (await searchNames(await core.session(), { words, limit, libraries }));
     const found = { ...songs, ...names };

@@ -43,7 +43,7 @@ export const treeHandlers: Handlers<typeof treeRoutes> = {
       totalFolders: folders.length,
       totalSongs: rows.length,
       folders: folders.slice(offset, offset + limit).map((each) => view.toJson(each)),
-      songs: await library.tracksOf(view.tracksAt(shownRows)),
+      songs: library.tracksOf(view.tracksAt(shownRows)),
     };
   },
 
@@ -54,6 +54,6 @@ export const treeHandlers: Handlers<typeof treeRoutes> = {
 
     const rows = view.rowsBelow(directory);
     const shownRows = shuffle ? draw(rows, limit) : rows.slice(offset, offset + limit);
-    return { total: rows.length, songs: await library.tracksOf(view.tracksAt(shownRows)) };
+    return { total: rows.length, songs: library.tracksOf(view.tracksAt(shownRows)) };
   },
 };

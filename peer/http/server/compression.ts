@@ -1,7 +1,9 @@
-// Compresses large JSON and XML responses. Audio, pictures and event streams are never sent as one text, so they don't
-// qualify, and the web app's own files are compressed ahead of time (page.ts).
-import { gzip } from 'node:zlib';
+// Compresses large JSON and XML responses. Audio, pictures and event streams are neither one text nor a `TextStream`, so
+// they don't qualify, and the web app's own files are compressed ahead of time (page.ts).
+import { pipeline } from 'node:stream';
+import { createGzip, gzip } from 'node:zlib';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { TextStream } from '../body/body.ts';
 
 /** Shorter responses cross a LAN in about the time that it takes to compress them. */
 const CHARACTERS_MIN = 16 * 1024;
@@ -42,10 +44,17 @@ export function compressResponse(
   payload: unknown,
   done: (error: null, payload: unknown) => void,
 ): void {
-  const isLarge = isText(payload, reply) && payload.length >= CHARACTERS_MIN;
+  const isLarge = payload instanceof TextStream || (isText(payload, reply) && payload.length >= CHARACTERS_MIN);
   if (!isLarge || !isCompressible(request.routeOptions.url)) return done(null, payload);
   reply.header('vary', [reply.getHeader('vary') ?? [], 'Accept-Encoding'].flat().join(', '));
   if (request.method === 'HEAD' || !acceptsGzip(request.headers['accept-encoding'])) return done(null, payload);
+
+  if (payload instanceof TextStream) {
+    reply.header('content-encoding', 'gzip');
+    // Fastify watches the last stream, and destroys it if the client leaves.
+    const compressed = pipeline(payload, createGzip(GZIP), () => undefined);
+    return done(null, compressed);
+  }
   gzip(payload, GZIP, (error, compressed) => {
     if (!error) reply.header('content-encoding', 'gzip');
     done(null, error ? payload : compressed);

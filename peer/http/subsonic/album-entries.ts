@@ -2,19 +2,19 @@
 // lists again and again, so recent entries are cached as text. They include the person's own likes and plays, so they
 // last only until the library or the user data changes.
 import { LRUCache } from 'lru-cache';
-import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import type { People } from '../../user-data/user-data.ts';
+import { Written } from '../body/parts.ts';
 import type { Call } from './endpoint.ts';
 import { albumShown, folderOf } from './to-subsonic.ts';
-import { Written } from './format/written.ts';
 import { xmlElementOf } from './format/xml.ts';
 
 /** Some 3,000 entries. */
 const KEPT_CHARACTERS_MAX = 1_500_000;
-/** A few milliseconds of work. */
-const SONGS_PER_STEP = 500;
+/** An album that isn't cached costs as much as several songs. */
+const ALBUMS_PER_SLICE = 16;
 
 /** The protocol's older calls list albums as folders. */
 export type AlbumForm = 'album' | 'folder';
@@ -46,31 +46,23 @@ export async function albumEntries(
   const isXml = format.kind === 'xml';
   const kind = ` ${form} ${format.kind} ${profile}`;
 
-  function* write(): Steps<string[]> {
+  function write(some: readonly Album[]): string[] {
+    const entries = entriesOf(people, library.version);
     const texts: string[] = [];
-    let songs = 0;
-    let entries = entriesOf(people, library.version);
-    for (const album of albums) {
+    for (const album of some) {
       if (album.isEmpty) continue;
 
       const key = album.id + kind;
       let text = entries.get(key);
       if (text === undefined) {
-        songs += album.songs.size;
         const shown = albumShown({ people, profile, library }, toAlbumJson(album));
         const entry = form === 'folder' ? folderOf(shown) : shown;
         entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
       }
       texts.push(text);
-
-      if (songs < SONGS_PER_STEP) continue;
-      songs = 0;
-      yield;
-      entries = entriesOf(people, library.version);
     }
     return texts;
   }
 
-  const texts = await inTurns(write());
-  return new Written(isXml ? texts : ['[', texts.join(), ']']);
+  return Written.list(LazyList.from(albums, ALBUMS_PER_SLICE).mapSlices(write), { isXml });
 }

@@ -1,13 +1,14 @@
 // Calls that open one artist, album, song or folder, and the lists of all artists and genres.
 import type { ArtistJson, ArtistPageJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
-import type { LibraryScope } from '../../library/libraries.ts';
+import type { FolderView } from '../../library/folders/folder-view.ts';
 import { artistImageBase } from './artist-images.ts';
 import { artistIndex, hasAlbums, type ShownIndex, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
@@ -15,9 +16,16 @@ import type { Call, Endpoints } from './endpoint.ts';
 import { childrenOf, isFolderId, openNamedTop, openTop, ownSongsOf, shownDirectory, subfoldersOf } from './folders.ts';
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
-import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
+import {
+  artistEntries,
+  songEntries,
+  toSubsonicAlbums,
+  toSubsonicArtists,
+  toSubsonicFolders,
+  toSubsonicSongs,
+} from './to-subsonic.ts';
 import { allowedLibraries, FOLDER, musicFolders } from './music-folders.ts';
-import { Written } from './format/written.ts';
+import { Written } from '../body/parts.ts';
 import { rankedSongs } from '../routes/library.ts';
 import { found } from '../shared.ts';
 
@@ -26,10 +34,13 @@ const IGNORED_ARTICLES = 'The El La Los Las Le Les';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, offset: 0 };
 const TOP_SONGS = 50;
 
-async function artistsOfAlbums(call: Call, libraries: LibraryScope | undefined): Promise<ArtistJson[]> {
+async function artistsOfAlbums(call: Call, view: FolderView): Promise<LazyList<ArtistJson>> {
   const { library, catalog } = await call.peer.session();
-  const { artists } = await library.artists('', { ...ALL, libraries });
-  return [...artists, unknownArtistIn(await catalog.library(), libraries)].filter(hasAlbums);
+  const { artists } = await library.lazyArtists('', { ...ALL, libraries: view.scope });
+  const unknown = LazyList.from([unknownArtistIn(await catalog.library(), view.scope)]);
+  const isListed = (artist: ArtistJson): boolean =>
+    hasAlbums(artist) && (view.isEmpty || view.artistsOutside.has(artist.id));
+  return artists.concat(unknown).mapSlices((some) => some.filter(isListed));
 }
 
 const indexFor = async (call: Call, shown?: ShownIndex): Promise<Written> =>
@@ -56,11 +67,11 @@ async function indexes(call: Call): Promise<Content> {
   return { indexes: { ...fields, index, ...(shown && { child: await ownSongsOf(call, top) }) } };
 }
 
-async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
+async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: LazyList<Content> }> {
   const { library } = await call.peer.session();
   const { album, tracks } = found(await library.album(id, { withHolders: false }), 'album');
   const [shown] = await toSubsonicAlbums(call, [album]);
-  return { album: shown as Content, song: await toSubsonicSongs(call, tracks) };
+  return { album: shown as Content, song: await songEntries(call, tracks) };
 }
 
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
@@ -95,20 +106,15 @@ async function musicFolder(call: Call, id: number): Promise<Content> {
           'folder',
         );
   const top = await openTop(call, id || undefined);
-  const { view } = top;
 
-  const all = await artistsOfAlbums(call, view.scope);
-  const artists = await toSubsonicArtists(
-    call,
-    view.isEmpty ? all : all.filter(({ id }) => view.artistsOutside.has(id)),
-  );
+  const artists = await artistEntries(call, await artistsOfAlbums(call, top.view));
   const child = artists.map(({ name, albumCount: _, roles: _roles, artistImageUrl: _url, ...artist }) => ({
     ...artist,
     title: name,
     artist: name,
     isDir: true,
   }));
-  return { id: String(id), name, child: [...(await childrenOf(call, top)), ...child] };
+  return { id: String(id), name, child: (await childrenOf(call, top)).concat(child) };
 }
 
 /** Lists a folder for apps that browse by folders. An artist holds albums, and an album holds songs. */

@@ -1,7 +1,7 @@
 // Shown folders as music apps see them. Only `getIndexes` takes a music folder, so a folder's id ends with the library
 // that the app has chosen, and its subfolders pass that on.
-import type { SongJson } from '../../../lib/api/songs.ts';
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { plainName } from '../../../lib/music/names.ts';
@@ -14,7 +14,7 @@ import type { Call } from './endpoint.ts';
 import { toSubsonicSongId } from './ids.ts';
 import { FOLDER, librariesIn } from './music-folders.ts';
 import type { Content } from './response.ts';
-import { marksShown, toSubsonicCover, toSubsonicSongs } from './to-subsonic.ts';
+import { marksShown, songEntries, toSubsonicCover } from './to-subsonic.ts';
 
 const FOLDER_ID = /^(fo-[0-9a-f]{32})(?:-([1-9]\d{0,9}))?$/;
 /** A few milliseconds of work. */
@@ -125,24 +125,20 @@ export async function subfoldersOf({ peer, who }: Call, parent: OpenFolder): Pro
   return inTurns(describeAll());
 }
 
-async function songsAt({ peer }: Call, view: FolderView, rows: readonly number[]): Promise<SongJson[]> {
-  return (await peer.session()).library.tracksOf(view.tracksAt(rows), { withHolders: false });
-}
-
-export async function ownSongsOf(call: Call, folder: OpenFolder): Promise<Content[]> {
+export async function ownSongsOf(call: Call, folder: OpenFolder): Promise<LazyList<Content>> {
   const { view, directory } = folder;
-  const songs = await toSubsonicSongs(call, await songsAt(call, view, view.rowsIn(directory)));
-  return songs.map((song) => Object.assign(song, { parent: idOf(folder) }));
+  const { library } = await call.peer.session();
+  const songs = library.tracksOf(view.tracksAt(view.rowsIn(directory)), { withHolders: false });
+  const parent = idOf(folder);
+  return (await songEntries(call, songs)).map((song) => Object.assign(song, { parent }));
 }
 
 /** A folder's subfolders, and then its songs. */
-export async function childrenOf(call: Call, folder: OpenFolder): Promise<Content[]> {
+export async function childrenOf(call: Call, folder: OpenFolder): Promise<LazyList<Content>> {
   const parent = idOf(folder);
-  const subfolders = await subfoldersOf(call, folder);
-  return [
-    ...subfolders.map((subfolder) => ({ ...subfolder, title: subfolder.name, parent, isDir: true })),
-    ...(await ownSongsOf(call, folder)),
-  ];
+  return LazyList.from(await subfoldersOf(call, folder))
+    .map((subfolder): Content => ({ ...subfolder, title: subfolder.name, parent, isDir: true }))
+    .concat(await ownSongsOf(call, folder));
 }
 
 /** @throws PeerError NOT_FOUND */
@@ -160,5 +156,5 @@ export async function archiveOf(call: Call, id: string): Promise<Archive> {
     throw new PeerError('BAD_USAGE', `this folder has more than ${PLAYLIST_ITEMS_MAX} songs; download its subfolders`);
 
   const { library } = await call.peer.session();
-  return { name: directory.name, songs: await library.tracksOf(view.tracksAt(rows)), numbering: 'position' };
+  return { name: directory.name, songs: await library.tracksOf(view.tracksAt(rows)).toArray(), numbering: 'position' };
 }

@@ -33,7 +33,7 @@ async function artistIdIn(call: Call): Promise<string | undefined> {
 /** As in the web app, these are the artists of the songs that are most like one of this artist's songs. */
 async function similarArtists(call: Call, id: string, count: number): Promise<ArtistJson[]> {
   const { catalog, library, suggestions } = await call.peer.session();
-  const [seed] = (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs ?? [];
+  const [seed] = (await (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs.toArray()) ?? [];
   if (seed === undefined || count === 0) return [];
 
   const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), ...(await suggestedTo(call)) };

@@ -12,7 +12,7 @@ import { albumEntries, type AlbumForm } from './album-entries.ts';
 import { librariesIn } from './music-folders.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
-import { toSubsonicArtists, toSubsonicSongs } from './to-subsonic.ts';
+import { artistEntries, songEntries, songEntriesOf, toSubsonicArtists } from './to-subsonic.ts';
 
 /** The protocol's default sizes for a list (`PAGE`) and for search results (`FOUND`). */
 const PAGE = 10;
@@ -136,14 +136,14 @@ const starredAs =
           foundArtists.flatMap((found) => found?.artist ?? []),
         ),
         album: await albumEntries(call, foundAlbums.albums, form),
-        song: await toSubsonicSongs(call, await songsOf(call, songs)),
+        song: await songEntriesOf(call, songs),
       },
     };
   };
 
 /** Songs by their ids, without those that nobody has any more. */
 export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId[]): Promise<SongJson[]> {
-  return (await peer.songs.getMany(ids, { withHolders: false })).filter((song) => song !== null);
+  return (await peer.songs.list(ids, { withHolders: false })).toArray();
 }
 
 /** Reads a search query without its surrounding quotes. Some apps send `""` to list everything. */
@@ -165,16 +165,15 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   await call.peer.scans.requestAndWait(words);
 
   // Songs go first, because their search also finds out how a misspelled name is written.
-  const { songs } =
-    page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page, { withHolders: false });
+  const songs = page.limit === 0 ? undefined : await call.peer.songs.searchLazily(words, page, { withHolders: false });
   const albumQuery = { words, respell: true, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
-  const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
+  const artists = artistPage.limit === 0 ? undefined : await library.lazyArtists(words, artistPage);
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
 
   return {
-    artist: await toSubsonicArtists(call, artists),
+    artist: artists ? await artistEntries(call, artists.artists) : [],
     album: await albumEntries(call, albums, form),
-    song: await toSubsonicSongs(call, songs),
+    song: songs ? await songEntries(call, songs.songs) : [],
   };
 }
 
@@ -203,14 +202,14 @@ export const lists: Endpoints = {
       // The songs are drawn from the right libraries already.
       without: await peer.people((people) => Unwanted.of(people, who.profile, all, { chosen, libraries: {} })),
     });
-    return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
+    return { randomSongs: { song: await songEntriesOf(call, ids) } };
   },
   getSongsByGenre: async (call) => {
     const { parameters, peer } = call;
     const { library } = await peer.session();
     const page = { ...pageIn(call, { size: 'count' }), libraries: await librariesIn(call) };
     const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), page);
-    return { songsByGenre: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
+    return { songsByGenre: { song: await songEntriesOf(call, ids) } };
   },
   search: async (call) => {
     const words = ['any', 'artist', 'album', 'title']
@@ -220,9 +219,9 @@ export const lists: Endpoints = {
     const page = { ...pageIn(call, { size: 'count', usual: FOUND }), libraries: await librariesIn(call) };
 
     await call.peer.scans.requestAndWait(words);
-    const { total, songs } = await call.peer.songs.search(words, page, { withHolders: false });
-    const match = await toSubsonicSongs(call, songs);
-    return { searchResult: { offset: page.offset, totalHits: total ?? songs.length, match } };
+    const { total, songs } = await call.peer.songs.searchLazily(words, page, { withHolders: false });
+    const totalHits = total ?? (await songs.toArray()).length;
+    return { searchResult: { offset: page.offset, totalHits, match: await songEntries(call, songs) } };
   },
   search2: async (call) => ({ searchResult2: await search(call, 'folder') }),
   search3: async (call) => ({ searchResult3: await search(call, 'album') }),

@@ -60,7 +60,7 @@ async function download(call: Call): Promise<null> {
   const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
   return sendArchive(call, {
     name: [album.artist, album.name].filter(Boolean).join(' - '),
-    songs: tracks,
+    songs: await tracks.toArray(),
     numbering: 'track',
   });
 }

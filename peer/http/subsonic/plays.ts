@@ -1,5 +1,4 @@
 // Calls about what people listen to: plays, what plays now, and the queue that one app hands to the next.
-import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
@@ -11,7 +10,7 @@ import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { parseSubsonicId, songIdOf, toSubsonicSongId } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { toSubsonicSongs } from './to-subsonic.ts';
+import { songEntriesOf, toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;
@@ -177,12 +176,13 @@ async function queueShown(call: Call): Promise<ShownQueue> {
   const saved = (await peer.remote.queues()).find(
     ({ profile, device }) => profile === who.profile && device === APPS,
   )?.queue;
-  const songs = await songsOf(call, saved?.songs ?? []);
+  const library = await (await peer.session()).catalog.library();
+  const songs = (saved?.songs ?? []).filter((id) => library.song(id));
 
-  const here = new Set<string>(songs.map(({ id }) => id));
+  const here = new Set<string>(songs);
   const before = saved?.songs.slice(0, saved.index).filter((id) => here.has(id)).length ?? 0;
   const index = songs.length === 0 ? undefined : Math.min(before, songs.length - 1);
-  const current = index === undefined ? undefined : toSubsonicSongId((songs[index] as SongJson).id);
+  const current = index === undefined ? undefined : toSubsonicSongId(songs[index] as SongId);
 
   // If the current song is gone, the song that takes its place starts from the beginning.
   const isCurrentGone = !here.has(saved?.songs[saved.index] ?? '');
@@ -193,7 +193,7 @@ async function queueShown(call: Call): Promise<ShownQueue> {
     changed: toSubsonicDate(saved?.at ?? 0),
     changedBy: saved?.app ?? 'spotify-peer',
     position: index === undefined ? undefined : positionMs,
-    entry: await toSubsonicSongs(call, songs),
+    entry: await songEntriesOf(call, songs),
   };
   return { queue, index, current };
 }

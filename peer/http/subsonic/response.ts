@@ -1,7 +1,7 @@
 // Subsonic responses: the envelope around every result and error, in XML or JSON.
 import { httpErrorOf } from '../errors.ts';
-import { type Part, Written } from './format/written.ts';
-import { xmlOf } from './format/xml.ts';
+import { jsonParts, type Part } from '../body/parts.ts';
+import { xmlParts } from './format/xml.ts';
 
 /** The content of a response, without the envelope. Undefined fields are omitted. */
 export type Content = Readonly<Record<string, unknown>>;
@@ -43,7 +43,7 @@ function errorOf(error: unknown): { readonly code: number; readonly message: str
 
 export interface SerializedResponse {
   readonly type: string;
-  readonly text: string | Buffer;
+  readonly parts: readonly Part[];
 }
 
 export class Responses {
@@ -79,30 +79,8 @@ export function formatOf(parameters: URLSearchParams): Format {
 }
 
 function write(response: Content, { kind, callback }: Format): SerializedResponse {
-  if (kind === 'xml') return { type: 'text/xml; charset=utf-8', text: joined(xmlOf('subsonic-response', response)) };
-  const parts = jsonOf(response);
-  if (kind === 'json') return { type: 'application/json; charset=utf-8', text: joined(parts) };
-  return { type: 'text/javascript; charset=utf-8', text: joined([`${callback}(`, ...parts, ');']) };
-}
-
-/** Serializes a response. Its last field is the result of the call, whose own fields may be `Written`: JSON that was
- *  serialized earlier, and is spliced in as it is. */
-function jsonOf(response: Content): Part[] {
-  const name = Object.keys(response).at(-1) as string;
-  const fields = Object.entries(response[name] ?? {}).filter(([, value]) => value !== undefined);
-  if (!fields.some(([, value]) => value instanceof Written)) return [JSON.stringify({ 'subsonic-response': response })];
-  // These braces close the result, the envelope and the document. They are cut off, and put back after the fields.
-  const end = '}}}';
-  const parts: Part[] = [JSON.stringify({ 'subsonic-response': { ...response, [name]: {} } }).slice(0, -end.length)];
-  for (const [field, value] of fields) {
-    parts.push(`${parts.length > 1 ? ',' : ''}"${field}":`);
-    for (const part of value instanceof Written ? value.parts : [JSON.stringify(value)]) parts.push(part);
-  }
-  parts.push(end);
-  return parts;
-}
-
-function joined(parts: readonly Part[]): string | Buffer {
-  if (parts.every((part) => typeof part === 'string')) return parts.join('');
-  return Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)));
+  if (kind === 'xml') return { type: 'text/xml; charset=utf-8', parts: xmlParts('subsonic-response', response) };
+  const parts = jsonParts({ 'subsonic-response': response });
+  if (kind === 'json') return { type: 'application/json; charset=utf-8', parts };
+  return { type: 'text/javascript; charset=utf-8', parts: [`${callback}(`, ...parts, ');'] };
 }

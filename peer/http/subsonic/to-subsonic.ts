@@ -1,8 +1,8 @@
 // Converts songs, albums and artists to Subsonic's objects. Unknown fields are left out, because some apps fail on an
 // empty string, and take an empty date for a star. Integer fields are rounded, because a single fraction makes some
 // apps reject the whole response.
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import { bookmarkedMsOf } from '../../library/progress.ts';
-import { setImmediate } from 'node:timers/promises';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
@@ -230,36 +230,46 @@ export function folderOf(album: Content): Content {
   return Object.assign(folder, { title: name, album: name, parent: artistId, isDir: true, mediaType: 'album' });
 }
 
-/** A long list pauses after this many items, so that other requests get a turn. */
-const ITEMS_PER_TURN = 200;
+async function askerOf(call: Call): Promise<Asker> {
+  const { catalog, people } = await call.peer.session();
+  const library = await catalog.soFar();
+
+  const viewer = await viewerOf(call);
+  const everyone = people.profiles.all().map((person) => person.profile);
+  const visible = everyone.filter((person) => viewer.seesListeningOf(person));
+  return { people, profile: call.who.profile, library, visible };
+}
+
+/** For a list of any length. Its songs are converted while the response is being sent. */
+export async function songEntries(call: Call, songs: LazyList<SongJson>): Promise<LazyList<Content>> {
+  const asker = await askerOf(call);
+  return songs.map((song) => songShown(asker, song));
+}
+
+/** Like `songEntries`. Songs that nobody has any more are left out. */
+export const songEntriesOf = async (call: Call, ids: readonly SongId[]): Promise<LazyList<Content>> =>
+  songEntries(call, await call.peer.songs.list(ids, { withHolders: false }));
 
 const listConverter =
   <T>(show: (asker: Asker, thing: T) => Content) =>
   async (call: Call, things: readonly T[]): Promise<Content[]> => {
     if (things.length === 0) return [];
-
-    const { peer } = call;
-    const { profile } = call.who;
-    const { catalog, people } = await peer.session();
-    const library = await catalog.soFar();
-
-    const viewer = await viewerOf(call);
-    const everyone = people.profiles.all().map((person) => person.profile);
-    const asker = { people, profile, library, visible: everyone.filter((person) => viewer.seesListeningOf(person)) };
-
-    const shown: Content[] = [];
-    for (const thing of things) {
-      shown.push(show(asker, thing));
-      if (shown.length % ITEMS_PER_TURN === 0) await setImmediate();
-    }
-    return shown;
+    const asker = await askerOf(call);
+    return LazyList.from(things)
+      .map((thing) => show(asker, thing))
+      .toArray();
   };
 
 export const toSubsonicSongs = listConverter(songShown);
 export const toSubsonicAlbums = listConverter(albumShown);
 export const toSubsonicFolders = listConverter<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));
 
-export async function toSubsonicArtists(call: Call, artists: readonly ArtistJson[]): Promise<Content[]> {
+export async function artistEntries(call: Call, artists: LazyList<ArtistJson>): Promise<LazyList<Content>> {
   const imageBase = await artistImageBase(call);
-  return listConverter<ArtistJson>((asker, artist) => artistShown(asker, artist, imageBase))(call, artists);
+  const { people } = await call.peer.session();
+  const person = { people, profile: call.who.profile };
+  return artists.map((artist) => artistShown(person, artist, imageBase));
 }
+
+export const toSubsonicArtists = async (call: Call, artists: readonly ArtistJson[]): Promise<Content[]> =>
+  (await artistEntries(call, LazyList.from(artists))).toArray();

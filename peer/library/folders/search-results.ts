@@ -31,7 +31,7 @@ export async function searchNames(
   const directories = await inTurns(findFolders(view, words));
   const folders = directories.slice(0, limit).map((each) => ({ ...view.toJson(each), parents: view.parentsOf(each) }));
   const rows = await findByFileName(view, { words, limit, isFoundAlready });
-  const byFileName = await api.tracksOf(view.tracksAt(rows));
+  const byFileName = await api.tracksOf(view.tracksAt(rows)).toArray();
 
   return { ...(folders.length > 0 && { folders }), ...(byFileName.length > 0 && { byFileName }) };
 }

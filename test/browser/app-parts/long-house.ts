@@ -1,6 +1,7 @@
 // A machine with more songs than any test could write down. They are made up as the page asks for them.
 import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
+import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { SAMPLE_TUNE } from '../../../lib/music/wav.ts';
 import { generatedSource } from '../../../peer/streaming/generated.ts';
@@ -32,7 +33,7 @@ async function longHouse(t: Test, total: number, { hasCovers = false } = {}): Pr
   replace(t, songList, 'page', async (_query, { offset, limit }) => {
     const count = Math.max(0, Math.min(limit, total - offset));
     const some = Array.from({ length: count }, (_, i) => songAt(offset + i));
-    return { total, durationMs: total, version: 1, songs: some };
+    return { total, durationMs: total, version: 1, songs: LazyList.from(some) };
   });
   replace(t, songList, 'letters', async () => ({ version: 1, letters: [] }));
   return { url: peer.httpUrl };

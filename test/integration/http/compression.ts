@@ -12,9 +12,11 @@ const { peer, ids } = await startLonePeer(t);
 const app = await MusicApp.of(peer);
 const { playlist } = await app.ask('createPlaylist', { name: 'Lång', songId: Array(100).fill(`so-${ids[0]}`) });
 
-async function fetchRaw(path: string, accepted?: string) {
+async function fetchRaw(path: string, accepted?: string, method = 'GET') {
   const headers = accepted === undefined ? {} : { 'accept-encoding': accepted };
-  const response = await new Promise<IncomingMessage>((resolve) => get(peer.httpUrl + path, { headers }, resolve));
+  const response = await new Promise<IncomingMessage>((resolve) =>
+    get(peer.httpUrl + path, { headers, method }, resolve),
+  );
   return { headers: response.headers, body: await buffer(response) };
 }
 
@@ -24,11 +26,26 @@ t.test('large JSON and XML responses are compressed on request, and say the same
     const plain = await fetchRaw(path);
     const packed = await fetchRaw(path, 'gzip, deflate');
     t.equal(plain.headers['content-encoding'], undefined);
-    t.match(packed.headers, { 'content-encoding': 'gzip', 'content-length': `${packed.body.length}` });
+    t.match(packed.headers, { 'content-encoding': 'gzip', 'transfer-encoding': 'chunked' });
     t.equal(packed.headers['content-type'], plain.headers['content-type']);
     t.match(packed.headers.vary, path.startsWith('/api') ? 'Origin, Accept-Encoding' : 'Accept-Encoding');
     t.equal(gunzipSync(packed.body).toString(), plain.body.toString());
     t.ok(packed.body.length < plain.body.length / 5);
+  }
+});
+
+t.test('a long list is whole as JSON, JSONP and XML, and HEAD answers with its headers', async (t) => {
+  const pathAs = (f: string): string => `/rest/getPlaylist?${app.parameters({ id: playlist.id, f, callback: 'show' })}`;
+  const json = await fetchRaw(pathAs('json'));
+  t.match(json.headers, { 'transfer-encoding': 'chunked', 'access-control-allow-origin': '*' });
+  const { songCount, entry } = JSON.parse(json.body.toString())['subsonic-response'].playlist;
+  t.same([songCount, entry.length], [100, 100]);
+  t.equal((await fetchRaw(pathAs('jsonp'))).body.toString(), `show(${json.body.toString()});`);
+  t.equal((await fetchRaw(pathAs('xml'))).body.toString().split('<entry ').length - 1, 100);
+
+  for (const path of [pathAs('json'), `/api/playlists/${playlist.id.slice(3)}`]) {
+    const { headers, body } = await fetchRaw(path, 'gzip', 'HEAD');
+    t.same([headers['content-type'], body.length], [json.headers['content-type'], 0]);
   }
 });
 

@@ -75,8 +75,9 @@ class House {
     deleteSong(this.library, id);
   }
 
-  page(query: Partial<SongListQuery> = {}, page = { limit: 1_000, offset: 0 }) {
-    return this.list.page({ words: '', order: 'title', descending: false, ...query }, page);
+  async page(query: Partial<SongListQuery> = {}, page = { limit: 1_000, offset: 0 }) {
+    const list = await this.list.page({ words: '', order: 'title', descending: false, ...query }, page);
+    return { ...list, songs: await list.songs.toArray() };
   }
 
   async titles(query: Partial<SongListQuery> = {}): Promise<string[]> {

@@ -283,12 +283,13 @@ t.test('discs that only the names of albums tell apart play one after the other'
     isOnline: () => true,
   });
   const page = await api.album(library.albums('name')[0]?.id as string);
+  const tracks = await page?.tracks.toArray();
   t.same(
-    page?.tracks.map(({ title }) => title),
+    tracks?.map(({ title }) => title),
     ['Live (Disc 1) 1', 'Live (Disc 1) 2', 'Live (Disc 2) 1', 'Live (Disc 2) 2'],
   );
   t.same(
-    page?.tracks.map(({ disc, track }) => [disc, track]),
+    tracks?.map(({ disc, track }) => [disc, track]),
     [
       [1, 1],
       [1, 2],

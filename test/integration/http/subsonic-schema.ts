@@ -104,6 +104,7 @@ const COMMON: Examples = {
   artistCount: [20],
   count: [20],
   fromYear: [1900],
+  musicFolderId: [0],
   toYear: [2100],
   query: ['', '""', 'song'],
   rating: [4],

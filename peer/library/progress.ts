@@ -101,12 +101,18 @@ export type OpenBookmark = Bookmark & {
 };
 
 /** The bookmarks that no finish has replaced, the greatest stamp first. */
-export function openBookmarks(people: Places, profile: Profile): OpenBookmark[] {
-  return markedRecordings(people, profile).flatMap(({ song, marks }) => {
+export function openBookmarks(
+  people: Places,
+  profile: Profile,
+  marked = markedRecordings(people, profile),
+): OpenBookmark[] {
+  return marked.flatMap(({ song, marks }) => {
     const bookmark = openBookmark(marks);
+    if (!bookmark) return [];
+
     const stored = [song, ...chapterIdsOf(people, song)].flatMap((id) => people.bookmarks.greatest(profile, id) ?? []);
-    const { comment = '', createdAt = bookmark?.at ?? 0 } = stored.sort((a, b) => b.stamp - a.stamp)[0]?.fields ?? {};
-    return bookmark ? { ...bookmark, song, comment, createdAt } : [];
+    const { comment = '', createdAt = bookmark.at } = stored.sort((a, b) => b.stamp - a.stamp)[0]?.fields ?? {};
+    return { ...bookmark, song, comment, createdAt };
   });
 }
 

@@ -27,7 +27,8 @@ export function bookmarksJson(
   profile: Profile,
   { people, library }: Stores,
 ): { readonly bookmarks: BookmarkJson[]; readonly finished: FinishedJson[] } {
-  const bookmarks = openBookmarks(people, profile).map((bookmark): BookmarkJson => {
+  const marked = markedRecordings(people, profile);
+  const bookmarks = openBookmarks(people, profile, marked).map((bookmark): BookmarkJson => {
     const { song, positionMs, comment, at, jump } = bookmark;
     const recording = recordingOf(song, library);
     const cueTrack = cueTrackAt(song, positionMs, library);
@@ -43,7 +44,7 @@ export function bookmarksJson(
     };
   });
 
-  const finished = markedRecordings(people, profile).flatMap(({ song, marks }): FinishedJson | [] => {
+  const finished = marked.flatMap(({ song, marks }): FinishedJson | [] => {
     const { bookmark, finishedAt } = marks;
     if (finishedAt === undefined || !isFinished(marks)) return [];
 

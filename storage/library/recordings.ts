@@ -66,6 +66,8 @@ export class Recordings {
   readonly #version: () => number;
   #largeRecordings = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
   #books = { version: 0, byEntry: new Map<LibrarySong, BookChapters>() };
+  /** A list asks several questions about each of its songs in a row. */
+  #lastSole = { id: '', linksVersion: 0 };
 
   constructor(table: SongTable, version: () => number) {
     this.#table = table;
@@ -84,6 +86,7 @@ export class Recordings {
 
   /** The id that stands for the whole recording: that of its best encoding. */
   idOf(id: SongId): SongId {
+    if (this.#isSoleId(id)) return id;
     const [best] = this.#recording(this.#fileId(id));
     if (!best) return id;
     return best.is('reissue') ? best.storedId : this.#idOfEntry(best, id);
@@ -100,8 +103,21 @@ export class Recordings {
     return song.exists && this.#table.isAlone(song) && (successors.all.length === 1 || successors.find(song.id) === 0);
   }
 
+  /** Whether this is the only id of its recording, so that every question about related ids has it as its answer. */
+  #isSoleId(id: SongId): boolean {
+    const { linksVersion, columns } = this.#table;
+    if (id === this.#lastSole.id && linksVersion === this.#lastSole.linksVersion) return true;
+
+    const song = this.#table.find(id);
+    if (!song || song.is('reissue') || song.is('chapter') || song.is('cueBook')) return false;
+    if (!this.standsAlone(song) || !columns.hasId(song.row, COLUMN.id, id)) return false;
+    this.#lastSole = { id, linksVersion };
+    return true;
+  }
+
   /** All ids under which user data about the recording may be stored, including those of deleted files. */
   storedIds(id: SongId): readonly SongId[] {
+    if (this.#isSoleId(id)) return [id];
     const songs = this.#recording(this.#fileId(id));
     const ids = distinct(songs.map((song) => song.storedId));
     for (const song of songs) if (song.is('cueBook')) ids.push(...this.#chaptersIn(song).storedIds);
@@ -116,6 +132,7 @@ export class Recordings {
 
   /** The cue tracks of each of a book's files, including deleted ones. Other recordings have none. */
   chaptersOf(id: SongId): (readonly CueChapter[])[] {
+    if (this.#isSoleId(id)) return [];
     const books = this.#recording(id).filter((song) => song.is('cueBook'));
     return books.map((book) => this.#chaptersIn(book).chapters);
   }
@@ -127,6 +144,7 @@ export class Recordings {
 
   /** Like `storedIds`, for places. */
   placeIds(id: SongId): readonly SongId[] {
+    if (this.#isSoleId(id)) return [id];
     const ids = distinct(this.#recording(id).map((song) => song.storedId));
     return ids.length > 0 ? ids : [id];
   }
@@ -150,6 +168,7 @@ export class Recordings {
 
   /** The ids of all encodings of this one album track, including deleted ones. */
   idsOfTrack(id: SongId): readonly SongId[] {
+    if (this.#isSoleId(id)) return [id];
     const song = this.playable(id) ?? this.#table.find(id);
     return song ? this.#track(song).map((each) => each.id) : [id];
   }
@@ -162,6 +181,7 @@ export class Recordings {
 
   /** The listed tracks of the recording, one for each album that it is on. */
   tracksOf(id: SongId): readonly SongId[] {
+    if (this.#isSoleId(id)) return [id];
     const songs = this.#recording(this.#fileId(id)).filter((song) => song.exists && song.cell(COLUMN.leader) === 0);
     return songs.length > 0 ? songs.map((song) => song.id) : [id];
   }

@@ -57,7 +57,7 @@ class Annotations<Id extends string, Fields extends object> {
   /** The value with the greatest stamp that any computer holds, even if the annotation has been removed. */
   greatest(profile: Profile, id: Id): Annotation<Id, Fields> | undefined {
     const stored = this.#stored(profile, id);
-    return stored[0] && { ...stored[0], isRemoved: !stored.some(isKept) };
+    return stored[0]?.isRemoved && stored.some(isKept) ? { ...stored[0], isRemoved: false } : stored[0];
   }
 
   /** A person's annotations, the latest first. Each thing is listed once, under the id that the library shows. */
@@ -66,7 +66,7 @@ class Annotations<Id extends string, Fields extends object> {
     const listed = new Map<Id, Annotation<Id, Fields>>();
     for (const annotation of [...(all().get(profile)?.values() ?? [])].filter(isKept).sort(latestFirst)) {
       const id = ids.shown(annotation.id) as Id;
-      if (!listed.has(id)) listed.set(id, { ...annotation, id });
+      if (!listed.has(id)) listed.set(id, id === annotation.id ? annotation : { ...annotation, id });
     }
     return [...listed.values()];
   }
@@ -107,8 +107,12 @@ class Annotations<Id extends string, Fields extends object> {
   #stored(profile: Profile, id: Id): readonly Annotation<Id, Fields>[] {
     const own = this.#options.all().get(profile);
     if (own === undefined) return [];
-    const ids = this.#options.ids.all(id);
-    return ids.flatMap((each) => own.get(each) ?? []).sort(latestFirst);
+    const stored: Annotation<Id, Fields>[] = [];
+    for (const each of this.#options.ids.all(id)) {
+      const annotation = own.get(each);
+      if (annotation) stored.push(annotation);
+    }
+    return stored.length > 1 ? stored.sort(latestFirst) : stored;
   }
 }
 

@@ -74,6 +74,8 @@ export function recordingIdsIn(recordings: SongRelations): IdOf {
 
 /** Every id under which a client may know a recording: all encodings on all its albums, including deleted ones. */
 export function allIdsOf(song: SongId, recordings: SongRelations): readonly SongId[] {
-  const tracks = recordings.tracksOf(song).flatMap((track) => recordings.idsOfTrack(track));
-  return [...new Set([...recordings.storedIds(song), ...tracks])];
+  const ids = [...recordings.storedIds(song)];
+  for (const track of recordings.tracksOf(song))
+    for (const id of recordings.idsOfTrack(track)) if (id !== ids[0]) ids.push(id);
+  return ids.length > 1 ? [...new Set(ids)] : ids;
 }

@@ -11,7 +11,21 @@ export async function inTurns<T>(steps: Steps<T>): Promise<T> {
   }
 }
 
-const COMPARISONS_PER_STEP = 16_384;
+/** Runs all steps without a pause. */
+export function atOnce<T>(steps: Steps<T>): T {
+  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
+
+/** Visits each item, with a step for each `perStep` of them. */
+export function* visiting<T>(items: Iterable<T>, perStep: number, visit: (item: T) => void): Steps<void> {
+  let visited = 0;
+  for (const item of items) {
+    visit(item);
+    if (++visited % perStep === 0) yield;
+  }
+}
+
+const COMPARISONS_PER_STEP = 4_096;
 
 /** Sorts the numbers below `count` with a stable merge sort. */
 export function* sortedIndexes(count: number, compare: (a: number, b: number) => number): Steps<Uint32Array> {

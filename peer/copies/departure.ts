@@ -14,7 +14,8 @@ import type { RollCall } from './holders/roll-call.ts';
 import { keptWithout, type View, withoutMountsOf } from './protection/rule.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
-import type { Survey, Vanishing } from './survey.ts';
+import type { Survey } from './survey.ts';
+import type { Vanishing } from './vanishing.ts';
 
 /** Who asks waits for a person's next look; a machine that takes longer counts for the one after it. */
 export const ANSWER_MS: Millis = 2_000;

@@ -2,14 +2,13 @@
 // this costs the same for a library of any size.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PeerId } from '../../lib/ids.ts';
-import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
-import { sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
 import { isCopiedHere, nearbyHolders } from './holders/lans.ts';
 import type { Machines } from './machines.ts';
+import { type Vanishing, vanishingIn } from './vanishing.ts';
 
 /** Whoever only looks in waits this long for the catalog to catch up. */
 const WAIT_MS: Millis = 200;
@@ -31,17 +30,8 @@ export interface Held {
   readonly only: number;
 }
 
-export interface Vanishing {
-  readonly total: number;
-  readonly bytes: number;
-  /** Of the smallest of them; 0 without any. */
-  readonly smallestBytes: number;
-  /** By title, the first VANISHING_SONGS_MAX. */
-  readonly songs: readonly { readonly id: string; readonly title: string; readonly artist: string }[];
-}
-
 export interface SurveyOptions {
-  readonly catalog: Pick<Catalog, 'encodings' | 'holderCounts' | 'settled' | 'complete'>;
+  readonly catalog: Pick<Catalog, 'library' | 'holderCounts' | 'settled' | 'complete'>;
   readonly machines: Pick<Machines, 'isDistant' | 'leaves' | 'lives' | 'stays'>;
   /** Machines for each song. */
   readonly wanted: () => number;
@@ -96,22 +86,9 @@ export class Survey {
 
   /** What would be gone with this machine. @param isElsewhere whether others keep the songs that have these holders */
   async only(peer: PeerId, isElsewhere: (holders: Holders) => boolean): Promise<Vanishing> {
-    const byTitle = new Intl.Collator().compare;
-    const inOrder = (songs: Vanishing['songs']): Vanishing['songs'][number][] =>
-      songs.toSorted((a, b) => byTitle(a.title, b.title) || (a.id < b.id ? -1 : 1)).slice(0, VANISHING_SONGS_MAX);
-    let first: Vanishing['songs'][number][] = [];
-    let [total, bytes, smallestBytes] = [0, 0, Infinity];
-    const isVanishing = (holders: Holders): boolean => isStoredOn(holders, peer) && !isElsewhere(holders);
-    for await (const songs of this.#options.catalog.encodings(isVanishing)) {
-      const last = first[VANISHING_SONGS_MAX - 1];
-      for (const { id, names, files } of songs) {
-        const size = sizeOf(files[0].description);
-        [total, bytes, smallestBytes] = [total + 1, bytes + size, Math.min(smallestBytes, size)];
-        if (!last || byTitle(names.title, last.title) <= 0) first.push({ id, ...names });
-      }
-      first = inOrder(first);
-    }
-    return { total, bytes, smallestBytes: Math.min(smallestBytes, bytes), songs: first };
+    const { catalog } = this.#options;
+    await catalog.complete();
+    return vanishingIn(await catalog.library(), (holders) => isStoredOn(holders, peer) && !isElsewhere(holders));
   }
 
   /** The number of songs whose holders meet a condition. */

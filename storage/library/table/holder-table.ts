@@ -142,6 +142,17 @@ export class HolderTable {
     return holdings.sort((a, b) => (a.description.file + a.origin < b.description.file + b.origin ? -1 : 1));
   }
 
+  /** Whether an audio's files may differ in size. This reads no id, and may err towards yes.
+   *  @param audioCell the first cell of the audio's id */
+  mayHaveSeveralSizes(audioCell: number): boolean {
+    const rows = this.#byAudio.rowsWith(audioCell || 1);
+    const sizeAt = (row: number): number =>
+      this.#holdings.get(row, HOLDING.prefixBytes) +
+      this.#holdings.get(row, HOLDING.payloadBytes) +
+      this.#holdings.get(row, HOLDING.suffixBytes);
+    return rows.length > 1 && rows.some((row) => sizeAt(row) !== sizeAt(rows[0] as number));
+  }
+
   /** The deleted files of an audio, as often as their deletion was recorded. */
   deletedFilesOf(audio: SongId): GoneFile[] {
     if (this.#goneAt.size === 0) return [];

@@ -4,7 +4,7 @@ import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../../lib/limits.ts';
 import { GRACE_MS, Machines } from '../../../peer/copies/machines.ts';
 import { type Counted, Survey } from '../../../peer/copies/survey.ts';
-import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
+import { type Holders, mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { deleteSong, emptyLibrary, putSongs } from '../../fixtures/parts/library.ts';
@@ -68,10 +68,7 @@ function surveyOf(songs: readonly Song[], loaded: Promise<void> = Promise.resolv
       get holderCounts() {
         return isLoaded ? library.holderCounts : undefined;
       },
-      async *encodings(isWanted) {
-        const all = [...library.encodings(isWanted)];
-        for (let i = 0; i < all.length; i += 100) yield all.slice(i, i + 100);
-      },
+      library: async () => library,
     },
     machines: { isDistant: () => false, leaves: () => false, lives: () => true, stays: () => true },
     wanted: () => 2,
@@ -115,9 +112,22 @@ t.test('nothing is said to be safe while the library loads, and only a decision 
 });
 
 t.test('a list of what would vanish is bounded and in order of titles, its sum is not', async (t) => {
-  const songs = Array.from({ length: VANISHING_SONGS_MAX + 5 }, (_, i) => songOf(`song ${String(i).padStart(5, '0')}`, ANN));
+  const songs = Array.from({ length: 2 * VANISHING_SONGS_MAX + 5 }, (_, i) => songOf(`song ${String(i).padStart(5, '0')}`, ANN));
   const { survey } = surveyOf([...songs].reverse());
   const vanishing = await survey.only(ANN, () => false);
   t.same([vanishing.total, vanishing.songs.length, vanishing.bytes, vanishing.smallestBytes], [songs.length, VANISHING_SONGS_MAX, 100 * songs.length, 100]);
   t.same(vanishing.songs.slice(0, 2).map(({ title }) => title), ['song 00000', 'song 00001']);
+});
+
+t.test('the list of what would vanish is kept until songs, holders or the question change', async (t) => {
+  const x = songOf('x', ANN);
+  const { survey, library } = surveyOf([x, songOf('y', ANN, BEN)]);
+  const isOnBen = ({ owners }: Holders): boolean => owners.includes(BEN);
+  const titles = async (isElsewhere = isOnBen) => (await survey.only(ANN, isElsewhere)).songs.map(({ title }) => title).join();
+  t.equal(await survey.only(ANN, isOnBen), await survey.only(ANN, isOnBen));
+  t.same([await titles(), await titles(() => false)], ['x', 'x,y']);
+  putSongs(library, [songOf('w', ANN)]);
+  t.equal(await titles(), 'w,x');
+  library.put(x.id, [ANN, BEN].map((origin) => ({ origin, description: x.shown.description })));
+  t.equal(await titles(), 'w');
 });

@@ -5,7 +5,9 @@ import { BOOKS, MUSIC } from '../../lib/music/libraries.ts';
 import { type Album, type Artist, type LibrarySong, withVersions } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook, isAudiobookAlbum, isAudiobookGenre } from '../../storage/library/audiobooks.ts';
 import type { Library, LibraryChanges } from '../../storage/library/library.ts';
+import { otherSongsIdOf } from '../../storage/library/names.ts';
 import { SongSet } from '../../storage/library/search/song-set.ts';
+import { COLUMN } from '../../storage/library/table/columns.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import { following, followingByKey } from './following.ts';
@@ -84,17 +86,40 @@ function placeTracks(
   return apart;
 }
 
-const hasOnlyMusic = (library: Library): boolean =>
-  library.named.isEmpty && !library.genres.some(({ spellings }) => spellings.some(isAudiobookGenre));
+/** The rows of the spoken tracks, and of those whose audio is in a named library. All others are in Music. */
+function rowsMaybeApart(library: Library): Uint32Array {
+  const hasBooks = library.genres.some(({ spellings }) => spellings.some(isAudiobookGenre));
+  const rows = hasBooks ? Array.from(library.rowsWhere(isAudiobook)) : [];
+  for (const audio of library.named.audios())
+    for (const entry of library.glanceAt(audio)) rows.push(entry.cell(COLUMN.leader) || entry.row);
+  return new Uint32Array(rows).sort();
+}
 
 /** The libraries of each track that isn't in Music, by its row. */
 export const tracksApart: (library: Library) => ReadonlyMap<number, readonly number[]> = following({
-  build(library) {
-    const rows = hasOnlyMusic(library) ? [] : library.rowsWhere((track) => findLibraries(library, track) !== IN_MUSIC);
-    return placeTracks(new Map(), rows, library);
-  },
+  build: (library) => placeTracks(new Map(), rowsMaybeApart(library), library),
   update: (apart, changes, library) => placeTracks(apart, changedRows(changes), library),
 });
+
+/** The libraries that an album's tracks are in, apart from Music, and the number of those tracks. */
+type AlbumsApart = Map<Album, { readonly ids: Set<number>; tracks: number }>;
+
+function findAlbumsApart(library: Library): AlbumsApart {
+  const albums: AlbumsApart = new Map();
+  for (const [row, ids] of tracksApart(library)) {
+    const track = library.glanceAtRow(row);
+    const album = track.album?.of ?? library.otherSongs(otherSongsIdOf(track.artists[0]?.of.id));
+    if (!album) continue;
+
+    const apart = albums.get(album) ?? { ids: new Set(), tracks: 0 };
+    albums.set(album, apart);
+    apart.tracks += 1;
+    for (const id of ids) apart.ids.add(id);
+  }
+  return albums;
+}
+
+const albumsApart = following({ build: findAlbumsApart, update: (_, __, library) => findAlbumsApart(library) });
 
 const namedLibrariesHaveAllMusic = (library: Library): boolean =>
   !library.named.isEmpty && tracksApart(library).size === library.size;
@@ -126,9 +151,15 @@ export function within(library: Library, scope: LibraryScope | undefined): Scope
   const isCovered = ({ row }: LibrarySong): boolean =>
     ids === undefined || (apart?.get(row) ?? IN_MUSIC).some((id) => ids.includes(id));
 
+  let albums: AlbumsApart | undefined;
+  const hasTracksIn = (one: Album, id: number): boolean => {
+    const outside = (albums ??= albumsApart(library)).get(one);
+    return id === MUSIC ? one.songs.size > (outside?.tracks ?? 0) : (outside?.ids.has(id) ?? false);
+  };
+
   const track = (one: LibrarySong): boolean => isCovered(one) && (!books || isBook(one) === (books === 'only'));
   const album = (one: Album): boolean =>
-    (!books || isAudiobookAlbum(one) === (books === 'only')) && (ids === undefined || some(one.songs, isCovered));
+    (!books || isAudiobookAlbum(one) === (books === 'only')) && (ids?.some((id) => hasTracksIn(one, id)) ?? true);
   const leadsToArtist = (one: LibrarySong): boolean => track(one) || (one.album === undefined && isCovered(one));
   const artist = (one: Artist): boolean => some(one.songs, leadsToArtist) || some(one.albums.keys(), album);
   return { track, album, artist, leadsToArtist };

@@ -15,6 +15,7 @@ import {
   librariesOfTrack,
   type LibraryScope,
   scopeKey,
+  type ScopeTests,
   tracksApart,
   within,
 } from './libraries.ts';
@@ -95,9 +96,11 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
   return tracks;
 }
 
+const hasEverything = ({ ids }: LibraryScope, library: Library): boolean =>
+  !ids || (library.named.isEmpty && BUILT_IN.every((id) => ids.includes(id)));
+
 function tracksOutside(scope: LibraryScope, library: Library): readonly SongId[] {
-  const hasEverything = !scope.ids || (library.named.isEmpty && BUILT_IN.every((id) => scope.ids?.includes(id)));
-  if (hasEverything) return [];
+  if (hasEverything(scope, library)) return [];
 
   const find = (): SongId[] => {
     const isCovered = within(library, scope).track;
@@ -187,12 +190,19 @@ export function albumsWithOnly(tracks: ReadonlySet<SongId>, library: Library): S
   return new Set([...albums].flatMap(({ id, songs }) => ([...songs].every((song) => tracks.has(song.id)) ? id : [])));
 }
 
+interface LeftOut {
+  readonly refused: ReadonlySet<SongId>;
+  readonly hidden: ReadonlySet<SongId>;
+  /** The tracks of all other libraries are left out. */
+  readonly libraries: LibraryScope;
+}
+
 /** Everything that is left out for one person. */
 export class Unwanted {
-  /** The recordings that may not be picked from any album. */
-  readonly recordings: ReadonlySet<SongId>;
-  readonly #tracks: ReadonlySet<SongId>;
+  readonly #leftOut: LeftOut;
   readonly #library: Library;
+  readonly #isCovered: ScopeTests['track'] | undefined;
+  #recordings: ReadonlySet<SongId> | undefined;
 
   /** @param profile undefined to leave out nothing but other libraries */
   static async of(
@@ -201,32 +211,56 @@ export class Unwanted {
     library: Library,
     request?: Request,
   ): Promise<Unwanted> {
-    const recordings = profile ? refusedRecordings(people, profile, library) : new Set<SongId>();
-    const tracks = profile ? await hiddenTracks(people, profile, library, request) : new Set<SongId>();
+    const refused = profile ? refusedRecordings(people, profile, library) : new Set<SongId>();
+    const hidden = profile ? await hiddenTracks(people, profile, library, request) : new Set<SongId>();
     const libraries = request?.libraries ?? librariesToPickFrom(people, profile, library);
-    for (const id of tracksOutside(libraries, library)) tracks.add(id);
-
-    for (const id of recordingsWithOnly(tracks, library)) recordings.add(id);
-    return new Unwanted({ recordings, tracks }, library);
+    return new Unwanted({ refused, hidden, libraries }, library);
   }
 
-  private constructor({ recordings, tracks }: Record<'recordings' | 'tracks', ReadonlySet<SongId>>, library: Library) {
-    this.recordings = recordings;
-    this.#tracks = tracks;
+  private constructor(leftOut: LeftOut, library: Library) {
+    this.#leftOut = leftOut;
     this.#library = library;
+    this.#isCovered = hasEverything(leftOut.libraries, library) ? undefined : within(library, leftOut.libraries).track;
+  }
+
+  /** The recordings that may not be picked from any album. For a small library these are nearly all songs, so prefer
+   *  `hasRecording`. */
+  get recordings(): ReadonlySet<SongId> {
+    if (this.#recordings) return this.#recordings;
+    const { refused, hidden, libraries } = this.#leftOut;
+    const tracks = new Set(hidden);
+    for (const id of tracksOutside(libraries, this.#library)) tracks.add(id);
+
+    const recordings = new Set(refused);
+    for (const id of recordingsWithOnly(tracks, this.#library)) recordings.add(id);
+    return (this.#recordings = recordings);
+  }
+
+  /** Whether a song may not be picked from any album. */
+  hasRecording(song: SongId): boolean {
+    const { recordings } = this.#library;
+    if (this.#leftOut.refused.has(recordings.idOf(song))) return true;
+    return recordings.tracksOf(song).every((track) => this.#hasTrack(track));
   }
 
   has(song: SongId): boolean {
-    return this.recordings.has(this.#library.recordings.idOf(song)) || this.#isOnHiddenAlbum(song);
+    return this.hasRecording(song) || this.#isOnHiddenAlbum(song);
   }
 
   /** The same recording on an album that may be picked, if this song's album is hidden or in another library. */
   onWantedAlbum(song: SongId): SongId {
     if (!this.#isOnHiddenAlbum(song)) return song;
-    return this.#library.recordings.tracksOf(song).find((track) => !this.#tracks.has(track)) ?? song;
+    return this.#library.recordings.tracksOf(song).find((track) => !this.#hasTrack(track)) ?? song;
   }
 
   #isOnHiddenAlbum(song: SongId): boolean {
-    return this.#tracks.size > 0 && this.#tracks.has(this.#library.recordings.trackOf(song));
+    return this.#hasTrack(this.#library.recordings.trackOf(song));
+  }
+
+  #hasTrack(id: SongId): boolean {
+    if (this.#leftOut.hidden.has(id)) return true;
+    if (!this.#isCovered) return false;
+    const track = this.#library.trackAt(this.#library.entry(id)?.row ?? 0);
+    return track !== undefined && !this.#isCovered(track);
   }
 }

@@ -64,6 +64,12 @@ export class NamedLibraries {
       }));
   }
 
+  /** The audio of each file that is in a library. */
+  *audios(): Generator<SongId> {
+    for (const { rows } of this.#registers.values())
+      for (const row of rows) yield this.#marks.idAt<SongId>(row, MARK.audio);
+  }
+
   /** Takes in one register. @returns the audios that it listed before, or lists now */
   set(operation: Operation): SongId[] {
     const key = operation.origin + operation.key;

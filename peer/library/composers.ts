@@ -1,4 +1,5 @@
 // Finds the composers in the tags of the library's songs. Nothing is built until somebody asks for them.
+import { visiting } from '../../lib/async/in-turns.ts';
 import { compareSortTexts } from '../../lib/music/collation.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { mostUsed } from '../../lib/music/most-used.ts';
@@ -10,7 +11,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { findableWords } from '../../storage/library/matching.ts';
 import { composerIdOf } from '../../storage/library/names.ts';
 import { inPlayingOrder } from '../../storage/library/track-order.ts';
-import { following, followingByKey } from './following.ts';
+import { followingByKey, followingInSteps } from './following.ts';
 import { type LibraryScope, scopeKey, within } from './libraries.ts';
 
 export interface Composer {
@@ -37,12 +38,13 @@ function addTrack(spellings: Spellings, song: LibrarySong | undefined): void {
   }
 }
 
+const TRACKS_PER_STEP = 1_024;
+
 /** Decoding a song's details is the slow part, so only changed songs are read again. */
-const spellingsOf = following<Spellings>({
-  build(library) {
+const allSpellings = followingInSteps<Spellings>({
+  *build(library) {
     const spellings: Spellings = new Map();
-    // `rowsWhere` only serves to visit every track, which it does without creating an object for each.
-    library.rowsWhere((song) => (addTrack(spellings, song), false));
+    yield* visiting(library.glanceAtTracks(), TRACKS_PER_STEP, (song) => addTrack(spellings, song));
     return spellings;
   },
   update(before, { songs: changed }, library) {
@@ -59,11 +61,11 @@ const spellingsOf = following<Spellings>({
 
 function listComposers(library: Library, scope: LibraryScope | undefined): readonly Composer[] {
   const isCovered = within(library, scope).track;
-  const byPlainName = groupBy(spellingsOf(library), ([name]) => plainName(name));
+  const byPlainName = groupBy(allSpellings.of(library), ([name]) => plainName(name));
 
   const composers = [...byPlainName.values()].flatMap((spellings) => {
     const all = [...new Set(spellings.flatMap(([, rows]) => rows))];
-    const rows = scope ? all.filter((row) => isCovered(library.trackAt(row) as LibrarySong)) : all;
+    const rows = scope ? all.filter((row) => isCovered(library.glanceAtRow(row))) : all;
     if (rows.length === 0) return [];
 
     const name = mostUsed(spellings.map(([text, { length }]) => [text, length]));
@@ -77,7 +79,8 @@ const LISTS_MAX = 4;
 const lists = followingByKey<readonly Composer[]>(LISTS_MAX);
 
 /** The composers who have songs in some libraries, by name. */
-export function composersOf(library: Library, scope: LibraryScope | undefined): readonly Composer[] {
+export async function composersOf(library: Library, scope: LibraryScope | undefined): Promise<readonly Composer[]> {
+  await allSpellings.prepare(library);
   const build = (): readonly Composer[] => listComposers(library, scope);
   return lists(library, scopeKey(scope), { build, update: build });
 }

@@ -1,6 +1,7 @@
 // Caches for values that take a pass over the library to build. When the library has changed, a value catches up with
 // the changes on its next use.
 import { LRUCache } from 'lru-cache';
+import { atOnce, inTurns, type Steps } from '../../lib/async/in-turns.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 
@@ -16,6 +17,42 @@ export interface Follower<T> {
 export function following<T>(follower: Follower<T>): (library: Library) => T {
   const cached = followingByKey<T>(1);
   return (library) => cached(library, '', follower);
+}
+
+/** Like `following`, for a value that takes too long to build without a pause. Await `prepare` before calling `of`. */
+export function followingInSteps<T>({
+  build,
+  update,
+}: Pick<Follower<T>, 'update'> & { readonly build: (library: Library) => Steps<T> }): {
+  readonly prepare: (library: Library) => Promise<void>;
+  readonly of: (library: Library) => T;
+} {
+  const values = new WeakMap<Library, { readonly version: number; readonly value: T }>();
+  const builds = new WeakMap<Library, Promise<void>>();
+
+  async function rebuild(library: Library): Promise<void> {
+    // What changes between the steps is caught up with afterwards.
+    const { version } = library;
+    values.set(library, { version, value: await inTurns(build(library)) });
+  }
+
+  return {
+    async prepare(library) {
+      const known = values.get(library);
+      if (known && library.changesSince(known.version)) return;
+      const building = builds.get(library) ?? rebuild(library).finally(() => builds.delete(library));
+      builds.set(library, building);
+      await building;
+    },
+    of(library) {
+      const known = values.get(library);
+      if (known?.version === library.version) return known.value;
+      const changes = known && library.changesSince(known.version);
+      const value = known && changes ? update(known.value, changes, library) : atOnce(build(library));
+      values.set(library, { version: library.version, value });
+      return value;
+    },
+  };
 }
 
 /** Keeps a value for each library and key. Keys come from requests, so only the most recently used values are kept. */

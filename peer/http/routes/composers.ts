@@ -20,7 +20,7 @@ export const composerHandlers: Handlers<typeof composerRoutes> = {
     const library = await (await core.session()).catalog.soFar();
 
     const { offset, limit } = pageOf(query);
-    const all = matching(composersOf(library, scope), query.q ?? '', library.version);
+    const all = matching(await composersOf(library, scope), query.q ?? '', library.version);
     return {
       total: all.length,
       composers: all.slice(offset, offset + limit).map((one) => toComposerJson(one, library)),
@@ -34,7 +34,8 @@ export const composerHandlers: Handlers<typeof composerRoutes> = {
     const library = await session.catalog.soFar();
 
     const { offset, limit } = pageOf(query);
-    const composer = found(composersOf(library, scope).find(({ id }) => id === params.id) ?? null, 'composer');
+    const composers = await composersOf(library, scope);
+    const composer = found(composers.find(({ id }) => id === params.id) ?? null, 'composer');
 
     const songs = songsBy(composer, library).slice(offset, offset + limit);
     return { composer: toComposerJson(composer, library), songs: session.library.tracksOf(songs) };

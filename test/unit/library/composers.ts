@@ -8,8 +8,8 @@ import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles }
 
 const by = (title: string, composers: string[], tags: FileOptions = {}) => file(title, { ...tags, composers });
 
-const listed = (library: Library): string[] =>
-  composersOf(library, undefined).map(
+const listed = async (library: Library): Promise<string[]> =>
+  (await composersOf(library, undefined)).map(
     (one) =>
       `${one.name}: ${songsBy(one, library)
         .map(({ title }) => title)
@@ -25,25 +25,34 @@ t.test('a composer has their songs in every spelling, album by album, and a narr
     by('Chapter', ['Nell Reader', 'Abel Finch'], { album: 'Novel', genre: ['Audiobook'] }),
     by('Folk song', [], { album: 'Fields' }),
   ]);
-  t.strictSame(listed(library), ['Abel Finch: Overture', 'Zoë Marsh: Study,Overture,Finale,Loose']);
+  t.strictSame(await listed(library), ['Abel Finch: Overture', 'Zoë Marsh: Study,Overture,Finale,Loose']);
 });
 
 t.test('the composers are cached, and follow songs that are added, retagged and deleted', async (t) => {
   const library = libraryWith([by('One', ['Abel']), by('Two', ['Bea']), by('Three', ['Cy'])]);
-  t.equal(composersOf(library, undefined), composersOf(library, undefined));
+  t.equal(await composersOf(library, undefined), await composersOf(library, undefined));
 
   putFiles(library, audioNamed('One'), [by('One', ['Cy'], { genre: ['Audiobook'] })]);
   putFiles(library, audioNamed('Two'), [by('Two', ['Dora'])]);
   putFiles(library, audioNamed('Four'), [by('Four', ['Abel'])]);
-  t.strictSame(listed(library), ['Abel: Four', 'Cy: Three', 'Dora: Two']);
+  t.strictSame(await listed(library), ['Abel: Four', 'Cy: Three', 'Dora: Two']);
   deleteSong(library, audioNamed('Three'));
-  t.strictSame(listed(library), ['Abel: Four', 'Dora: Two']);
+  t.strictSame(await listed(library), ['Abel: Four', 'Dora: Two']);
+});
+
+t.test('the composers include what changed while they were being collected', async (t) => {
+  const library = libraryWith(
+    Array.from({ length: 1_100 }, (_, i) => by(`Song ${i}`, i === 0 ? ['Abel'] : [], { album: `Album ${i}` })),
+  );
+  const collecting = listed(library);
+  putFiles(library, audioNamed('Song 0'), [by('Song 0', ['Bea'])]);
+  t.strictSame(await collecting, ['Bea: Song 0']);
 });
 
 t.test('a library lists only its own composers', async (t) => {
   const library = libraryWith([by('One', ['Abel'])]);
   t.strictSame(
-    [MUSIC, BOOKS].map((id) => composersOf(library, { ids: [id] }).length),
+    await Promise.all([MUSIC, BOOKS].map(async (id) => (await composersOf(library, { ids: [id] })).length)),
     [1, 0],
   );
 });

@@ -15,27 +15,36 @@ const KEYS: Readonly<Record<PlaylistSort, readonly Key[]>> = {
   duration: ['durationMs'],
 };
 
-export function sortedRows<Row extends Readonly<Record<Key, string | number>>>(
+type Sortable = Readonly<Record<Key, string | number>>;
+export type SortValues = readonly (string | number)[];
+
+/** An order in two parts, so that each row's texts are prepared only once. */
+export function playlistOrder(
+  sort: PlaylistSort,
+  descending: boolean,
+): readonly [valuesOf: (row: Sortable) => SortValues, compare: (a: SortValues, b: SortValues) => number] {
+  const keys = KEYS[sort];
+  const textOf = remembering((text: string) => sortText(text));
+  return [
+    (row) => keys.map((key) => row[key]).map((value) => (typeof value === 'string' ? textOf(value) : value)),
+    (a, b) => {
+      for (let i = 0; i < keys.length; i += 1) {
+        const x = a[i] ?? 0;
+        const y = b[i] ?? 0;
+        const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
+        if (order !== 0) return order * (descending && i === 0 ? -1 : 1);
+      }
+      return 0;
+    },
+  ];
+}
+
+export function sortedRows<Row extends Sortable>(
   rows: readonly Row[],
   sort: PlaylistSort,
   descending: boolean,
 ): readonly Row[] {
-  const keys = KEYS[sort];
-  const textOf = remembering((text: string) => sortText(text));
-  const keyed = rows.map((row) => ({
-    row,
-    values: keys
-      .map((key): string | number => row[key])
-      .map((value) => (typeof value === 'string' ? textOf(value) : value)),
-  }));
-  keyed.sort((a, b) => {
-    for (let i = 0; i < keys.length; i += 1) {
-      const x = a.values[i] ?? 0;
-      const y = b.values[i] ?? 0;
-      const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
-      if (order !== 0) return order * (descending && i === 0 ? -1 : 1);
-    }
-    return 0;
-  });
-  return keyed.map(({ row }) => row);
+  const [valuesOf, compare] = playlistOrder(sort, descending);
+  const keyed = rows.map((row) => ({ row, values: valuesOf(row) }));
+  return keyed.sort((a, b) => compare(a.values, b.values)).map(({ row }) => row);
 }

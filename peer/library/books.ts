@@ -1,24 +1,55 @@
 // Finds the listening progress of audiobooks and podcasts, for the library's lists.
+import { inTurns, type Steps } from '../../lib/async/in-turns.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Album } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobookAlbum } from '../../storage/library/audiobooks.ts';
+import type { Library } from '../../storage/library/library.ts';
 import { markedRecordings, progressOf, type Stores, toRecording } from './progress.ts';
 import type { Profile } from '../user-data/base/profile.ts';
+import type { People } from '../user-data/user-data.ts';
 
 /** The time left in each book that a person has begun, the last heard first. A finished book has none. */
 export type BookProgress = ReadonlyMap<Album, Millis>;
 
+/** The files of books that are looked at before other work gets its turn. */
+const PARTS_PER_STEP = 512;
+
+const latest = new WeakMap<People, { readonly state: string; readonly progress: Promise<BookProgress> }>();
+
+/** The latest result is kept until somebody's place in a recording changes, or the library does. */
+export function bookProgressOf(
+  profile: Profile,
+  { people, library }: { readonly people: People; readonly library: Library },
+): Promise<BookProgress> {
+  const state = [profile, people.versionOf('bookmarks'), people.versionOf('finished'), library.version].join();
+  const kept = latest.get(people);
+  if (kept?.state === state) return kept.progress;
+
+  const progress = inTurns(findTimesLeft(profile, { people, library }));
+  latest.set(people, { state, progress });
+  return progress;
+}
+
 /** Looks only at the books that the person has begun, so the size of the library doesn't matter. */
-export function bookProgressOf(profile: Profile, stores: Stores): BookProgress {
+function* findTimesLeft(profile: Profile, stores: Stores): Steps<BookProgress> {
   const { people, library } = stores;
   const progress = progressOf(profile, stores);
   const timesLeft = new Map<Album, Millis>();
 
+  let partsSeen = PARTS_PER_STEP;
   for (const { song: id } of markedRecordings(people, profile)) {
+    if (partsSeen >= PARTS_PER_STEP) {
+      partsSeen = 0;
+      yield;
+    }
+
     const song = library.song(id);
     const album = song?.album?.of;
-    if (song && album && !timesLeft.has(album) && isAudiobookAlbum(album))
-      timesLeft.set(album, progress.in(progress.partsOf(toRecording(song, library))).leftMs);
+    if (!song || !album || timesLeft.has(album) || !isAudiobookAlbum(album)) continue;
+    const parts = progress.partsOf(toRecording(song, library));
+    if (parts.length >= PARTS_PER_STEP) yield;
+    timesLeft.set(album, progress.in(parts).leftMs);
+    partsSeen += parts.length;
   }
   return timesLeft;
 }

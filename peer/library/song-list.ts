@@ -17,13 +17,13 @@ import {
   type SongOrders,
   type TextOrder,
 } from '../../storage/library/song-orders.ts';
-import { playersOf } from '../../storage/library/earlier-files.ts';
 import { musicOn } from '../../storage/library/originals.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
 import { type LibraryScope, scopeKey, songsWithin } from './libraries.ts';
+import { loneSongs, loneStateOf } from './lone-songs.ts';
 import { listSongs } from './song-json.ts';
 
 export interface SongListQuery {
@@ -66,12 +66,6 @@ const KEPT_MS: Millis = 5 * 60_000;
 const KEPT_SONGS_MAX = 2 ** 21;
 /** Limits the number of short lists, such as search results. */
 const LISTS_MAX = 128;
-
-interface Sources {
-  readonly orders: SongOrders;
-  /** Whether only one online machine holds a song, by its number. Undefined unless the list filters by this. */
-  readonly isLone: ((song: number) => boolean) | undefined;
-}
 
 export class SongList {
   readonly #options: SongListOptions;
@@ -143,8 +137,8 @@ export class SongList {
     if (canKeepPaging) return earlier;
 
     const library = await catalog.soFar();
-    const lone = only === 'alone' ? this.#loneSongs(library, orders) : undefined;
-    const state = this.#stateOf({ ...query, computer }, library, orders, lone?.state);
+    const lone = only === 'alone' ? loneStateOf(library, this.#options.isOnline) : undefined;
+    const state = this.#stateOf({ ...query, computer }, library, orders, lone);
 
     // `get` renews the list's time in the cache, which iterating doesn't.
     for (const [known, list] of this.#lists.entries())
@@ -154,7 +148,7 @@ export class SongList {
     const known = this.#building.get(key);
     if (known !== undefined) return known;
 
-    const building = this.#build({ ...query, computer }, { orders, isLone: lone?.isLone }).then((built) => {
+    const building = this.#build({ ...query, computer }, orders).then((built) => {
       const list = { ...built, version: ++this.#versions, orders, asked, state };
       this.#lists.set(list.version, list);
       return list;
@@ -176,25 +170,13 @@ export class SongList {
     return [orders.version, links, usesListening && this.#userData, hidden, loneState, files].join(' ');
   }
 
-  /** Tests whether only one online machine holds a song. The state changes whenever the results may change. */
-  #loneSongs(library: Library, orders: SongOrders): { readonly isLone: Sources['isLone']; readonly state: string } {
-    const { isOnline } = this.#options;
-    const online = new Set(library.holderCounts.flatMap(([holders]) => playersOf(holders).filter(isOnline)));
-    const isLone = (number: number): boolean => {
-      const song = library.song(orders.idOf(number));
-      return song !== undefined && library.machinesOf(song).filter(isOnline).length === 1;
-    };
-    return { isLone, state: `${library.version} ${library.holdersVersion} ${[...online].join()}` };
-  }
-
   async #build(
     query: SongListQuery,
-    sources: Sources,
+    orders: SongOrders,
   ): Promise<Pick<List, 'songs' | 'letters' | 'durationMs' | 'moment'>> {
-    const { orders } = sources;
     const { moment } = orders;
 
-    const selection = await this.#select(query, sources);
+    const selection = await this.#select(query, orders);
     const all = await this.#ordered(query, orders);
     await setImmediate();
 
@@ -232,7 +214,7 @@ export class SongList {
   /** Songs that a list may show. Undefined for all. */
   async #select(
     { words, only, profile, computer, libraries }: SongListQuery,
-    { orders, isLone }: Sources,
+    orders: SongOrders,
   ): Promise<SongSelection | undefined> {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.songsAndArtistsOf(profile);
@@ -244,7 +226,7 @@ export class SongList {
     const selection = new SongSelection(orders, words);
     if (computer) selection.only(musicOn(library, computer).songIds());
     if (libraries) selection.onlyAmong(songsWithin(library, libraries));
-    if (isLone !== undefined) selection.onlyIf(isLone);
+    if (only === 'alone') selection.onlyAmong(await loneSongs(library, this.#options.isOnline));
     if (only === 'loved') selection.only(starredBy(people, profile).map((id) => library.recordings.trackOf(id)));
     if (only === 'unplayed') selection.without(onAllAlbums(people.plays.times(profile).keys()));
     if (hidden.length > 0) {

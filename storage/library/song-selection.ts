@@ -28,15 +28,6 @@ export class SongSelection {
     this.#songs.removeAll(this.#setOf(ids));
   }
 
-  /** Keeps songs by their numbers. */
-  onlyIf(isWanted: (song: number) => boolean): void {
-    const wanted = new SongSet(this.#orders.end);
-    this.#songs.forEach((song) => {
-      if (isWanted(song)) wanted.add(song);
-    });
-    this.#songs.intersect(wanted);
-  }
-
   /** The selected songs in the order of a list. */
   of({ songs, letters }: SongOrder): SongOrder {
     const kept = new Uint32Array(songs.length);

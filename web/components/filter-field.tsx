@@ -5,16 +5,18 @@ import { Icon } from './icon.tsx';
 
 interface FilterFieldProps {
   readonly label: string;
+  /** Default: the label. */
+  readonly placeholder?: string;
   readonly value: string;
   readonly onInput: (text: string) => void;
 }
 
-export const FilterField = ({ label, value, onInput }: FilterFieldProps): VNode => (
+export const FilterField = ({ label, placeholder = label, value, onInput }: FilterFieldProps): VNode => (
   <label class="field">
     <Icon name="search" />
     <input
       type="search"
-      placeholder={label}
+      placeholder={placeholder}
       aria-label={label}
       maxLength={QUERY_CHARACTERS_MAX}
       value={value}

@@ -17,6 +17,7 @@ export const lists = {
   artists: { albumArtists: 'Album artists', all: 'All artists' },
   asList: 'Show as list',
   menu: 'Sort and filter',
+  filter: 'Filter',
   liked: 'Liked',
   onlyFrom: (computer: string): string => `Only from ${computer}`,
   clearFilter: (filter: string): string => `Clear filter: ${filter}`,

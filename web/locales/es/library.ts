@@ -15,6 +15,7 @@ export const lists: Texts['lists'] = {
   artists: { albumArtists: 'Artistas de álbumes', all: 'Todos los artistas' },
   asList: 'Mostrar como lista',
   menu: 'Ordenar y filtrar',
+  filter: 'Filtrar',
   liked: 'Te gustan',
   onlyFrom: (computer) => `Solo de ${computer}`,
   clearFilter: (filter) => `Quitar el filtro: ${filter}`,

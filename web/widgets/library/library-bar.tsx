@@ -51,7 +51,7 @@ export function LibraryBar({ title, amount, field, filters, options = [], childr
             {amount}
           </span>
         </div>
-        <FilterField {...field} />
+        <FilterField {...field} placeholder={words.filter} />
         {active.length > 0 && (
           <div class="library-filters">
             {active.map((filter) => (

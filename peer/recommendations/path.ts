@@ -4,7 +4,6 @@ import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import type { Suggested } from './radio.ts';
 import { reasonFor } from './reasons.ts';
-import { centroid } from './sounds.ts';
 import { diversify } from './variety.ts';
 
 /** Songs that each step chooses from. */
@@ -42,17 +41,12 @@ function stepsBySound(
   const begin = sounds.of(from);
   const end = sounds.of(to);
   if (begin === undefined || end === undefined) return undefined;
+  const nearest = sounds.nearestBetween(begin, end);
   const taken = new Set([from, to, ...unwanted]);
   // The two ends come first, so that `diversify` takes them into account. They are cut off at the end.
   const row = [from, to].flatMap((song) => library.song(song) ?? []);
   for (let step = 1; step < count - 1; step++) {
-    const share = step / (count - 1);
-    const target =
-      centroid([
-        [begin, 1 - share],
-        [end, share],
-      ]) ?? end;
-    const near = sounds.nearest(target, CHOICE, taken).flatMap(({ song }) => library.song(song) ?? []);
+    const near = nearest(step / (count - 1), CHOICE, taken).flatMap(({ song }) => library.song(song) ?? []);
     const [next] = diversify(near.filter(isHere), { count: 1, before: row });
     if (next === undefined) break;
     taken.add(next.id);

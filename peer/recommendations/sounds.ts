@@ -20,6 +20,18 @@ export interface Neighbour {
   readonly likeness: number;
 }
 
+function highestRows(values: Float32Array, count: number): number[] {
+  const best = new Best(count, (a, b) => a - b);
+  let floor = -Infinity;
+  for (let row = 0; row < values.length; row++) {
+    const value = values[row] as number;
+    if (value <= floor) continue;
+    best.offer(-value, row);
+    floor = -best.keyToBeat;
+  }
+  return best.drain();
+}
+
 export class Sounds {
   readonly #rows = new Map<SongId, number>();
   readonly #songs: SongId[] = [];
@@ -115,26 +127,42 @@ export class Sounds {
   /** The recordings that sound most like a direction, the nearest first.
    *  @param without recordings that are left out */
   nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
-    const likenesses = this.#compareAll(to);
+    return this.#mostAlike(this.#compareAll(to), count, without);
+  }
 
-    // The rows to leave out are marked first, because looking each row up in `without` would take longer than all the
-    // rest.
-    const best = new Best(ROWS_PER_RECORDING * (count + without.size), (a, b) => a - b);
-    const isLeftOut = new Uint8Array(this.size);
+  /** Like `nearest`, for any point on the way between two sounds. All songs are only compared with the two ends. */
+  nearestBetween(
+    begin: Direction,
+    end: Direction,
+  ): (share: number, count: number, without: ReadonlySet<SongId>) => readonly Neighbour[] {
+    const toBegin = this.#compareAll(begin).slice(0, this.size);
+    const toEnd = this.#compareAll(end).slice(0, this.size);
+    return (share, count, without) => {
+      const likenesses = this.#likenesses;
+      for (let row = 0; row < toEnd.length; row++)
+        likenesses[row] = (1 - share) * (toBegin[row] as number) + share * (toEnd[row] as number);
+      return this.#mostAlike(likenesses, count, without);
+    };
+  }
+
+  #mostAlike(likenesses: Float32Array, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
+    // Looking each row up in `without` would take longer than all the rest.
     for (const song of without) {
       const row = this.#rows.get(song);
-      if (row !== undefined) isLeftOut[row] = 1;
+      if (row !== undefined) likenesses[row] = -Infinity;
     }
-    for (let row = 0; row < this.size; row++) if (!isLeftOut[row]) best.offer(-(likenesses[row] as number), row);
 
     const recordings = this.#recordings();
-    const found = new Map<SongId, Neighbour>();
-    for (const row of best.drain()) {
-      if (found.size === count) break;
-      const song = recordings.idOf(this.#songs[row] as SongId);
-      if (!without.has(song) && !found.has(song)) found.set(song, { song, likeness: likenesses[row] as number });
+    // Other encodings of the recordings that are left out may use up the first rows.
+    for (let rows = ROWS_PER_RECORDING * count; ; rows *= 4) {
+      const found = new Map<SongId, Neighbour>();
+      for (const row of highestRows(likenesses.subarray(0, this.size), rows)) {
+        if (found.size === count) break;
+        const song = recordings.idOf(this.#songs[row] as SongId);
+        if (!without.has(song) && !found.has(song)) found.set(song, { song, likeness: likenesses[row] as number });
+      }
+      if (found.size === count || rows >= this.size) return [...found.values()];
     }
-    return [...found.values()];
   }
 
   put(song: SongId, sound: Sound): void {

@@ -38,6 +38,8 @@ interface BookChapters {
 
 /** Following the links takes quadratic time, so recordings with this many entries are remembered. */
 const LARGE_RECORDING = 5;
+/** Smaller ones are remembered too, up to this many entries, because lists of likes and plays meet them again and again. */
+const REMEMBERED_MAX = 8_192;
 
 /** Bounds the search for versions in a pile of files with one album name. */
 const ALBUM_ENTRIES_MAX = 512;
@@ -64,7 +66,7 @@ const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 export class Recordings {
   readonly #table: SongTable;
   readonly #version: () => number;
-  #largeRecordings = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
+  #remembered = { version: 0, linksVersion: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
   #books = { version: 0, byEntry: new Map<LibrarySong, BookChapters>() };
   /** A list asks several questions about each of its songs in a row. */
   #lastSole = { id: '', linksVersion: 0 };
@@ -383,13 +385,16 @@ export class Recordings {
     const first = this.#table.find(id);
     if (!first || this.standsAlone(first)) return first ? [first] : [];
 
-    if (this.#largeRecordings.version !== this.version)
-      this.#largeRecordings = { version: this.version, byEntry: new Map() };
-    const known = this.#largeRecordings.byEntry.get(first);
+    const { version, linksVersion } = this;
+    if (this.#remembered.version !== version || this.#remembered.linksVersion !== linksVersion)
+      this.#remembered = { version, linksVersion, byEntry: new Map() };
+    const { byEntry } = this.#remembered;
+    const known = byEntry.get(first);
     if (known) return known;
 
     const songs = this.#followLinks(first);
-    if (songs.length >= LARGE_RECORDING) for (const song of songs) this.#largeRecordings.byEntry.set(song, songs);
+    if (songs.length >= LARGE_RECORDING) for (const song of songs) byEntry.set(song, songs);
+    else if (byEntry.size < REMEMBERED_MAX) byEntry.set(first, songs);
     return songs;
   }
 

@@ -24,6 +24,11 @@ export class Best {
     }
   }
 
+  /** The key of the worst member, or Infinity while there is room. */
+  get keyToBeat(): number {
+    return this.#members.length < this.#size ? Infinity : (this.#keys[0] ?? -Infinity);
+  }
+
   /** Takes everything out, the best first. */
   drain(): number[] {
     const sorted = new Array<number>(this.#members.length);

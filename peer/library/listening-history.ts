@@ -1,32 +1,32 @@
 // One person's listening history: what they played last, and what they played most in a period.
 // Songs that are no longer in the library are left out.
 import type { RecentJson, TopJson } from '../../lib/api/plays.ts';
+import { Ranking, type Scored } from '../../lib/collections/ranking.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
 import { albumOrOthersWith } from '../../storage/library/other-songs.ts';
-import { Best } from '../../storage/library/search/best.ts';
-import { type Times, type TimesOfSongs, UNDATED_BEFORE } from '../user-data/play.ts';
+import type { Profile } from '../user-data/base/profile.ts';
+import { type TimesOfSongs, UNDATED_BEFORE } from '../user-data/play.ts';
 import { toAlbumJson, toArtistJson } from './album-json.ts';
+import { albumCounter, countWithin, type Period, tally, totalsCounter } from './play-tallies.ts';
 import { type SongJsonOptions, toSongJson } from './song-json.ts';
 
 const FIRST_BATCH = 128;
-
-interface Period {
-  readonly from: WallClock;
-  readonly to: WallClock;
-}
 
 interface ListOptions extends SongJsonOptions {
   readonly limit: number;
 }
 
-/** Yields indexes, the latest time first. Few are usually needed, so they are sorted in growing batches. */
-function* latestFirst(ids: readonly SongId[], times: readonly WallClock[]): Generator<number> {
-  for (let done = 0, count = FIRST_BATCH; done < ids.length; done = count, count *= 8) {
-    const best = new Best(count, (a, b) => ((ids[a] as SongId) < (ids[b] as SongId) ? -1 : 1));
-    times.forEach((at, i) => best.offer(-at, i));
-    yield* best.drain().slice(done);
+/** The songs with a dated play, scored by their latest. Few are usually needed, so they are sorted in growing batches. */
+export function* latestFirst(history: TimesOfSongs): Generator<Scored<SongId>> {
+  for (let done = 0, limit = FIRST_BATCH; done < history.size; done = limit, limit *= 8) {
+    const ranking = new Ranking<SongId>({ limit, idOf: (song) => song });
+    history.forEach((times, song) => {
+      const at = times[times.length - 1] as WallClock;
+      if (at >= UNDATED_BEFORE) ranking.offer(song, at);
+    });
+    yield* ranking.best().slice(done);
   }
 }
 
@@ -34,21 +34,11 @@ function* latestFirst(ids: readonly SongId[], times: readonly WallClock[]): Gene
 export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): RecentJson {
   const { library, limit } = options;
   let first = Infinity;
-  const ids: SongId[] = [];
-  const lastTimes: WallClock[] = [];
-  plays.forEach((times, id) => {
-    const firstDated = times.find((at) => at >= UNDATED_BEFORE);
-    if (firstDated === undefined) return;
-    first = Math.min(first, firstDated);
-    ids.push(id);
-    lastTimes.push(times.at(-1) as WallClock);
-  });
+  plays.forEach((times) => (first = Math.min(first, times.find((at) => at >= UNDATED_BEFORE) ?? Infinity)));
 
   const songs = new Map<SongId, RecentJson['songs'][number]>();
   const albums = new Set<Album>();
-  for (const i of latestFirst(ids, lastTimes)) {
-    const id = ids[i] as SongId;
-    const at = lastTimes[i] as WallClock;
+  for (const { thing: id, score: at } of latestFirst(plays)) {
     if (songs.size === limit && albums.size === limit) break;
 
     const track = library.recordings.trackOf(id);
@@ -62,63 +52,44 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   }
 
   return {
-    firstPlayedAtMs: ids.length === 0 ? null : first,
+    firstPlayedAtMs: first === Infinity ? null : first,
     songs: [...songs.values()],
     albums: Array.from(albums, toAlbumJson),
   };
 }
 
-/** Counts from the end, so that a recent month doesn't look at earlier years. */
-function countWithin(times: Times, { from, to }: Period): number {
-  let count = 0;
-  for (let i = times.length - 1; i >= 0 && (times[i] as number) >= from; i--) if ((times[i] as number) < to) count += 1;
-  return count;
+function highest<T extends Album | Artist>(counts: ReadonlyMap<T, number>, limit: number): readonly Scored<T>[] {
+  const ranking = new Ranking<T>({ limit, idOf: ({ id }) => id, isListed: ({ isEmpty }) => !isEmpty });
+  counts.forEach((plays, thing) => ranking.offer(thing, plays));
+  return ranking.best();
 }
 
-const add = <T>(counts: Map<T, number>, key: T, times: number): unknown =>
-  counts.set(key, (counts.get(key) ?? 0) + times);
-
-/** Ties are ordered by id, so that all computers show the same list. */
-const highest = <T extends { readonly id: string }>(counts: ReadonlyMap<T, number>, limit: number): [T, number][] =>
-  [...counts].sort((a, b) => b[1] - a[1] || (a[0].id < b[0].id ? -1 : 1)).slice(0, limit);
-
 /** A song's plays add up across its albums, while an album only counts the plays that were made from it. */
-export function mostPlayedIn(
+export async function mostPlayedIn(
   period: Period,
-  plays: { readonly byRecording: TimesOfSongs; readonly byStoredId: TimesOfSongs },
+  plays: { readonly person: Profile; readonly byRecording: TimesOfSongs; readonly byStoredId: TimesOfSongs },
   options: ListOptions,
-): TopJson {
+): Promise<TopJson> {
   const { library, limit } = options;
-  const songs = new Map<{ readonly id: SongId }, number>();
-  const artists = new Map<Artist, number>();
-  const albums = new Map<Album, number>();
-  let total = 0;
-  let durationMs = 0;
+  const { person, byRecording, byStoredId } = plays;
+  const playedFrom = albumCounter(`from ${person}`, (id) => [library.song(library.recordings.trackOf(id))?.album?.of]);
+  const albums = highest(await tally(library, { history: byStoredId, period }, playedFrom), limit);
+  const totals = await tally(library, { history: byRecording, period }, totalsCounter(library, person));
 
-  for (const [id, times] of plays.byRecording) {
-    const count = countWithin(times, period);
-    const song = count === 0 ? undefined : library.song(id);
-    if (song === undefined) continue;
-    total += count;
-    durationMs += count * song.durationMs;
-    songs.set({ id }, count);
-    for (const { of } of song.artists) add(artists, of, count);
-  }
-
-  for (const [id, times] of plays.byStoredId) {
-    const count = countWithin(times, period);
-    const album = count === 0 ? undefined : library.song(library.recordings.trackOf(id))?.album?.of;
-    if (album) add(albums, album, count);
-  }
+  const songs = new Ranking<SongId>({ limit, idOf: (id) => id, isListed: (id) => library.song(id) !== undefined });
+  byRecording.forEach((times, id) => songs.offer(id, countWithin(times, period)));
 
   return {
-    plays: total,
-    durationMs,
-    songs: highest(songs, limit).flatMap(([{ id }, times]) => {
-      const song = toSongJson(id, options);
+    plays: totals.plays,
+    durationMs: totals.durationMs,
+    songs: songs.best().flatMap(({ id, score: times }) => {
+      const song = toSongJson(id as SongId, options);
       return song ? [{ song, times }] : [];
     }),
-    artists: highest(artists, limit).map(([artist, times]) => ({ artist: toArtistJson(artist, library), times })),
-    albums: highest(albums, limit).map(([album, times]) => ({ album: toAlbumJson(album), times })),
+    artists: highest(totals.artists, limit).map(({ thing, score }) => ({
+      artist: toArtistJson(thing, library),
+      times: score,
+    })),
+    albums: albums.map(({ thing, score }) => ({ album: toAlbumJson(thing), times: score })),
   };
 }

@@ -8,6 +8,7 @@ import type { WithLazy } from '../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { KindName } from '../../lib/user-data/kinds.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import {
@@ -18,12 +19,14 @@ import {
   type TextOrder,
 } from '../../storage/library/song-orders.ts';
 import { musicOn } from '../../storage/library/originals.ts';
+import { SongSet } from '../../storage/library/search/song-set.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
 import { type LibraryScope, scopeKey, songsWithin } from './libraries.ts';
 import { loneSongs, loneStateOf } from './lone-songs.ts';
+import { songCounter, tally } from './play-tallies.ts';
 import { listSongs } from './song-json.ts';
 
 export interface SongListQuery {
@@ -81,16 +84,18 @@ export class SongList {
   /** Lists that are being built, by query and state. */
   readonly #building = new Map<string, Promise<List>>();
   #versions = 0;
-  /** Counts changes to user data. */
-  #userData = 0;
+  /** These count the changes to user data that may concern likes, and plays. */
+  #likeChanges = 0;
+  #playChanges = 0;
 
   constructor(options: SongListOptions) {
     this.#options = options;
   }
 
   /** Call this after user data has changed. */
-  userDataChanged(): void {
-    this.#userData += 1;
+  userDataChanged(kinds: readonly KindName[]): void {
+    if (kinds.some((kind) => kind !== 'plays')) this.#likeChanges += 1;
+    if (kinds.some((kind) => kind !== 'stars')) this.#playChanges += 1;
   }
 
   /** @throws PeerError BAD_USAGE if liked songs are requested without a profile */
@@ -160,14 +165,16 @@ export class SongList {
   /** A text that changes whenever anything changes that the list for a query depends on. */
   #stateOf(query: SongListQuery, library: Library, orders: SongOrders, loneState: string | undefined): string {
     const { order, only, profile, computer, libraries } = query;
-    const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
+    const usesPlays = order === 'plays' || only === 'unplayed';
+    const usesListening = usesPlays || only === 'loved';
     const hiddenThings = profile === undefined ? [] : this.#options.people.hidden.songsAndArtistsOf(profile);
     const hidden = hiddenThings.map(({ id }) => id).join();
 
     // Another encoding can bring a like, a play or a library to a song without changing the orders.
     const links = usesListening || hidden !== '' || libraries ? library.version : '';
     const files = computer && library.filesVersion;
-    return [orders.version, links, usesListening && this.#userData, hidden, loneState, files].join(' ');
+    const listening = [usesPlays && this.#playChanges, only === 'loved' && this.#likeChanges];
+    return [orders.version, links, ...listening, hidden, loneState, files].join(' ');
   }
 
   async #build(
@@ -192,12 +199,7 @@ export class SongList {
   async #ordered(query: SongListQuery, orders: SongOrders): Promise<SongOrder> {
     const { words, order, descending, only, profile, computer, libraries } = query;
     if (order === 'plays') {
-      const { recordings } = await this.#options.catalog.soFar();
-      const times = new Uint32Array(orders.end);
-      for (const [id, count] of this.#options.people.plays.times(profile))
-        for (const song of recordings.tracksOf(id).flatMap((track) => orders.numberOf(track) ?? []))
-          times[song] = count;
-      return orders.byValue((song) => times[song] ?? 0, { descending });
+      return orders.byValue(await this.#playsOfSongs(profile, orders), { descending });
     }
 
     // For orders other than 'plays', only the unfiltered list is sorted. Filtered lists start from its cached order.
@@ -209,6 +211,20 @@ export class SongList {
     if (!isWhole) return this.#list({ words: '', order, descending });
     const valueOf = (song: number): number => (order === 'added' ? orders.addedAt(song) : orders.durationOf(song));
     return orders.byValue(valueOf, { descending });
+  }
+
+  /** How often a person played each song, by its number. Default: everyone except private listeners. */
+  async #playsOfSongs(profile: Profile | undefined, orders: SongOrders): Promise<(song: number) => number> {
+    const { catalog, people } = this.#options;
+    const library = await catalog.soFar();
+    await people.plays.catchUp();
+
+    const tallies: Uint32Array[] = [];
+    for (const person of profile === undefined ? people.plays.publicListeners() : [profile]) {
+      const history = people.plays.timesByRecording(person);
+      tallies.push(await tally(library, { history }, songCounter(library, person, orders)));
+    }
+    return (song) => tallies.reduce((sum, counts) => sum + (counts[song] ?? 0), 0);
   }
 
   /** Songs that a list may show. Undefined for all. */
@@ -228,7 +244,12 @@ export class SongList {
     if (libraries) selection.onlyAmong(songsWithin(library, libraries));
     if (only === 'alone') selection.onlyAmong(await loneSongs(library, this.#options.isOnline));
     if (only === 'loved') selection.only(starredBy(people, profile).map((id) => library.recordings.trackOf(id)));
-    if (only === 'unplayed') selection.without(onAllAlbums(people.plays.times(profile).keys()));
+    if (only === 'unplayed') {
+      const playsOf = await this.#playsOfSongs(profile, orders);
+      const unplayed = new SongSet(orders.end);
+      for (let song = 0; song < orders.end; song++) if (playsOf(song) === 0) unplayed.add(song);
+      selection.onlyAmong(unplayed);
+    }
     if (hidden.length > 0) {
       const songsOf = ({ what, id }: (typeof hidden)[number]): readonly SongId[] =>
         what === 'song' ? onAllAlbums([id as SongId]) : Array.from(library.artist(id)?.songs ?? [], (song) => song.id);

@@ -1,9 +1,11 @@
 // Charts of what this house played most in some time. People who keep their history to themselves are left out.
+import { Ranking, type RankingOptions } from '../../lib/collections/ranking.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { type LibraryScope, within } from '../library/libraries.ts';
+import { type LibraryScope, scopeKey, within } from '../library/libraries.ts';
+import { countWithin, tally, totalsCounter } from '../library/play-tallies.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { originalsOf } from '../../storage/library/originals.ts';
@@ -31,52 +33,79 @@ export interface ChartsQuery {
   readonly libraries?: LibraryScope | undefined;
 }
 
-export function chartsOf(
+export async function chartsOf(
   histories: ReadonlyMap<Profile, TimesOfSongs>,
   { from, to, limit, computer, libraries, library }: ChartsQuery & { readonly library: Library },
-): Charts {
-  const songs = new Tally<SongId>();
-  const artists = new Tally<Artist>();
+): Promise<Charts> {
+  const period = { from, to };
   const tracksOf = (id: SongId) => library.recordings.tracksOf(id).flatMap((track) => library.song(track) ?? []);
   const isCovered = within(library, libraries).track;
+  const isListed = (id: SongId): boolean =>
+    (!computer || tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) &&
+    (!libraries || tracksOf(id).some(isCovered));
+
+  const filter = `${computer ? `${computer} ${library.filesVersion}` : ''} ${scopeKey(libraries)}`;
+  const artistsByPerson = new Map<Profile, ReadonlyMap<Artist, number>>();
   let plays = 0;
   let durationMs = 0;
-
-  for (const [profile, history] of histories) {
-    history.forEach((all, id) => {
-      let times = 0;
-      // Times are in order, so a chart of this month doesn't look at earlier years.
-      for (let i = all.length - 1; i >= 0 && (all[i] as number) >= from; i--) if ((all[i] as number) < to) times += 1;
-
-      const song = times === 0 ? undefined : library.song(id);
-      if (song === undefined) return;
-      if (computer && !tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) return;
-      if (libraries && !tracksOf(id).some(isCovered)) return;
-
-      plays += times;
-      durationMs += times * song.durationMs;
-      songs.add(id, profile, times);
-      for (const { of } of song.artists) artists.add(of, profile, times);
-    });
+  for (const [person, history] of histories) {
+    const totals = await tally(library, { history, period }, totalsCounter(library, `${person} ${filter}`, isListed));
+    plays += totals.plays;
+    durationMs += totals.durationMs;
+    artistsByPerson.set(person, totals.artists);
   }
 
-  return { plays, durationMs, songs: songs.most(limit), artists: artists.most(limit) };
+  return {
+    plays,
+    durationMs,
+    songs: mostPlayed(histories, (times) => countWithin(times, period), {
+      limit,
+      idOf: (id) => id,
+      isListed: (id) => library.song(id) !== undefined && isListed(id),
+    }),
+    artists: mostPlayed(artistsByPerson, (times) => times, {
+      limit,
+      idOf: ({ id }) => id,
+      isListed: ({ isEmpty }) => !isEmpty,
+    }),
+  };
 }
 
-class Tally<T> {
-  readonly #things = new Map<T, Map<Profile, number>>();
+/** Adds up what each person played. Among equals, the thing that more people played comes first. */
+function mostPlayed<T, Plays>(
+  byPerson: ReadonlyMap<Profile, ReadonlyMap<T, Plays>>,
+  count: (plays: Plays) => number,
+  options: RankingOptions<T>,
+): Ranked<T>[] {
+  const all = [...byPerson.values()];
+  const countIn = (things: ReadonlyMap<T, Plays>, thing: T): number => {
+    const plays = things.get(thing);
+    return plays === undefined ? 0 : count(plays);
+  };
 
-  add(thing: T, profile: Profile, times: number): void {
-    const people = this.#things.get(thing) ?? new Map<Profile, number>();
-    this.#things.set(thing, people.set(profile, (people.get(profile) ?? 0) + times));
-  }
-
-  most(limit: number): Ranked<T>[] {
-    const ranked = Array.from(this.#things, ([thing, people]) => {
-      const inOrder = [...people].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1));
-      return { thing, times: inOrder.reduce((sum, [, times]) => sum + times, 0), people: inOrder.map(([one]) => one) };
+  const ranking = new Ranking(options);
+  for (const [person, things] of all.entries()) {
+    things.forEach((own, thing) => {
+      if (count(own) === 0) return;
+      let score = 0;
+      for (let other = 0; other < all.length; other++) {
+        const times = countIn(all[other] as ReadonlyMap<T, Plays>, thing);
+        // It was offered with the first person who played it.
+        if (times > 0 && other < person) return;
+        if (times > 0) score += times * (all.length + 1) + 1;
+      }
+      ranking.offer(thing, score);
     });
-    // Among equals, the one that more people played comes first.
-    return ranked.sort((a, b) => b.times - a.times || b.people.length - a.people.length).slice(0, limit);
   }
+
+  return ranking.best().map(({ thing }) => {
+    const counts = Array.from(byPerson, ([person, things]) => ({ person, times: countIn(things, thing) }))
+      .filter(({ times }) => times > 0)
+      .sort((a, b) => b.times - a.times || (a.person < b.person ? -1 : 1));
+    return {
+      thing,
+      times: counts.reduce((sum, { times }) => sum + times, 0),
+      people: counts.map(({ person }) => person),
+    };
+  });
 }

@@ -3,14 +3,14 @@
 // archive, which comes from the computer that holds the `recommendations` role, or else is built here.
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import { declarationOf } from '../../lib/user-data/kinds.ts';
+import { declarationOf, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { recordingIdsIn } from '../user-data/base/song-relations.ts';
 import type { PlaylistContents } from '../user-data/playlists/contents.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
-import { type Archive, fingerprintOf, playsFrom, sittingsOf } from './sittings.ts';
+import { type Archive, fingerprintOf, haveSamePlaysBefore, playsFrom, sittingsOf } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';
 import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 
@@ -19,9 +19,9 @@ const RECENT_PLAYS_MAX = 2_000;
 /** Plays and skips change neither likes nor playlists, and the sittings keep track of plays themselves. */
 const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip'];
 
-function mayChangeModel({ key }: Operation): boolean {
-  const kind = declarationOf(kindOf(key));
-  return kind !== undefined && kind.songLists !== 'keep' && !FREQUENT_REGISTERS.includes(kindOf(key));
+function mayChangeModel(register: string): boolean {
+  const kind = declarationOf(register);
+  return kind !== undefined && kind.songLists !== 'keep' && !FREQUENT_REGISTERS.includes(register);
 }
 
 type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;
@@ -45,16 +45,31 @@ interface Sittings {
   readonly recent: SongLists;
 }
 
+/** Evidence from what people chose, and the state that it was built from. */
+interface Chosen {
+  /** Counts the changes that may concern it. */
+  changes: number;
+  kept?: { readonly state: string; readonly evidence: readonly Evidence[] };
+}
+
+function evidenceOf(chosen: Chosen, state: string, build: () => readonly Evidence[]): readonly Evidence[] {
+  if (chosen.kept?.state !== state) chosen.kept = { state, evidence: build() };
+  return chosen.kept.evidence;
+}
+
 const indexed = (archive: Archive): Archived => ({ archive, lists: new SongLists(archive.lists) });
 const NO_ARCHIVE = indexed({ before: 0, fingerprint: 0, later: 0, lists: packLists([]) });
 
 /** Adds the sittings since an archive to it. Undefined if the archive doesn't match the history, or leaves too many new
- *  plays. */
-function continued(archived: Archived, times: TimesOfSongs): Sittings | undefined {
+ *  plays. @param matched a history that the archive is known to match */
+function continued(archived: Archived, times: TimesOfSongs, matched?: TimesOfSongs): Sittings | undefined {
   const { archive } = archived;
   const { later, count } = playsFrom(times, archive.before, archive.later + RECENT_PLAYS_MAX);
   if (count > archive.later + RECENT_PLAYS_MAX) return undefined;
-  if (fingerprintOf(times, archive.before) !== archive.fingerprint) return undefined;
+  const isMatch = matched
+    ? haveSamePlaysBefore(archive.before, matched, times)
+    : fingerprintOf(times, archive.before) === archive.fingerprint;
+  if (!isMatch) return undefined;
   return { times, archived, recent: new SongLists(sittingsOf(later)) };
 }
 
@@ -62,10 +77,8 @@ export class CooccurrenceModel {
   readonly #options: CooccurrenceModelOptions;
   readonly #sittings = new Map<Profile, Sittings>();
   readonly #building = new WeakMap<TimesOfSongs, Promise<Archive>>();
-  /** The cached evidence from likes and playlists, and the state that it was built from. */
-  #chosen: { readonly state: string; readonly evidence: readonly Evidence[] } | undefined;
-  /** Counts changes that may concern likes, playlists or privacy. */
-  #changes = 0;
+  readonly #likes: Chosen = { changes: 0 };
+  readonly #playlists: Chosen = { changes: 0 };
 
   constructor(options: CooccurrenceModelOptions) {
     this.#options = options;
@@ -73,15 +86,18 @@ export class CooccurrenceModel {
 
   /** Call this when replicated data has changed. */
   refresh(changed: readonly Operation[]): void {
-    if (changed.some(mayChangeModel)) this.#changes += 1;
+    const registers = [...new Set(changed.map(({ key }) => kindOf(key)))].filter(mayChangeModel);
+    if (registers.length > 0) this.#likes.changes += 1;
+    if (registers.some((register) => declarationOf(register) !== USER_DATA_KINDS.stars)) this.#playlists.changes += 1;
   }
 
   /** The model of everything that people did before this call. */
   async current(): Promise<Cooccurrence> {
     const { people } = this.#options;
     // Read first, because `settled` doesn't wait for changes that arrive later.
-    const changes = this.#changes;
+    const changes = { likes: this.#likes.changes, playlists: this.#playlists.changes };
     await people.settled();
+    await people.plays.catchUp();
     const updated = new Map<Profile, Sittings>();
     for (const [person, times] of people.plays.shared()) updated.set(person, await this.#update(person, times, true));
     const contents = await people.playlists.contentsSoFar(sharedPlaylists(people));
@@ -92,9 +108,14 @@ export class CooccurrenceModel {
     const played = [...updated].flatMap(([person, { archived, recent }]) =>
       sharing.has(person) ? [archived.lists, recent].map((lists) => ({ way: 'played' as const, person, lists })) : [],
     );
-    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion} ${contents.lateVersion}`;
-    if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people, contents) };
-    return new Cooccurrence([...played, ...this.#chosen.evidence]);
+    const { linksVersion } = people.recordings();
+    const likeState = `${changes.likes} ${this.#likes.changes} ${linksVersion}`;
+    const playlistState = `${changes.playlists} ${this.#playlists.changes} ${linksVersion} ${contents.lateVersion}`;
+    return new Cooccurrence([
+      ...played,
+      ...evidenceOf(this.#likes, likeState, () => likedBy(people)),
+      ...evidenceOf(this.#playlists, playlistState, () => listedBy(people, contents)),
+    ]);
   }
 
   /** The archive for another computer. Undefined for a person who doesn't share their listening. */
@@ -108,7 +129,7 @@ export class CooccurrenceModel {
   async #update(person: Profile, times: TimesOfSongs, mayFetch: boolean): Promise<Sittings> {
     const known = this.#sittings.get(person);
     if (known?.times === times) return known;
-    let sittings = (known && continued(known.archived, times)) ?? continued(NO_ARCHIVE, times);
+    let sittings = (known && continued(known.archived, times, known.times)) ?? continued(NO_ARCHIVE, times);
     if (!sittings && mayFetch) {
       const fetched = await this.#options.fetch(person);
       sittings = fetched && continued(indexed(fetched), times);
@@ -130,16 +151,21 @@ export class CooccurrenceModel {
 const sharedPlaylists = ({ playlists }: PeopleHere): Playlist[] =>
   playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
 
-/** The evidence from what people chose: the likes of those who share their listening, and the playlists that are
- *  neither private nor smart. */
-function chosenBy(people: PeopleHere, contents: PlaylistContents): Evidence[] {
-  const { plays, playlists, privacy, profiles, stars } = people;
+/** The likes of those who share their listening. */
+function likedBy({ plays, privacy, profiles, stars }: PeopleHere): Evidence[] {
   const evidence: Evidence[] = [];
   for (const { profile } of profiles.all()) {
     if (!plays.historyOf(profile).counts || privacy.isListeningPrivate(profile)) continue;
     const loved = stars.of(profile).map(({ song }) => song);
     evidence.push({ way: 'loved', person: profile, lists: new SongLists(packLists([loved])) });
   }
+  return evidence;
+}
+
+/** The playlists that are neither private nor smart. */
+function listedBy(people: PeopleHere, contents: PlaylistContents): Evidence[] {
+  const { playlists } = people;
+  const evidence: Evidence[] = [];
   const shared = sharedPlaylists(people);
   const recordingOf = recordingIdsIn(people.recordings());
   for (const person of new Set(shared.map(({ profile }) => profile))) {

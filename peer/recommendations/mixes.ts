@@ -6,7 +6,7 @@ import { type Random, seededRandom } from '../../lib/random.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Times, TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { draw, shuffleTop } from './chance.ts';
 import type { Track, TrackArtist } from './collection.ts';
@@ -68,7 +68,12 @@ const LONG_AGO_MS = 60 * DAY_MS;
 const FREQUENT_PLAYS = 3;
 
 export function tasteOf(profile: Profile, { plays, stars }: Pick<People, 'plays' | 'stars'>): Taste {
-  const times: TimesOfSongs = plays.shared(profile).get(profile) ?? new Map();
+  // Only a plain map can be sent to the builder's process.
+  const times = new Map<SongId, Times>();
+  plays
+    .shared(profile)
+    .get(profile)
+    ?.forEach((all, song) => times.set(song, all));
   const played = [...times.keys()];
   const [closest] = [...plays.shared()]
     .filter(([other]) => other !== profile)

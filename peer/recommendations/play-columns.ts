@@ -1,6 +1,6 @@
 // A person's plays in typed arrays, which are much quicker to sort and to send to another process than a map of lists.
 import type { SongId } from '../../lib/ids.ts';
-import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Times, TimesOfSongs } from '../user-data/play.ts';
 
 export interface PlayColumns {
   readonly songs: readonly SongId[];
@@ -11,7 +11,8 @@ export interface PlayColumns {
 }
 
 export function playColumns(times: TimesOfSongs): PlayColumns {
-  const lists = [...times.values()];
+  const lists: Times[] = [];
+  times.forEach((all) => lists.push(all));
   const count = lists.reduce((sum, { length }) => sum + length, 0);
   const starts = new Float64Array(count);
   const rows = new Uint32Array(count);

@@ -1,6 +1,7 @@
 // Sittings: the songs that a person played in one go. The service turns a long history into an archive of finished
 // sittings, so that the main thread only has to sort the plays that came later.
 import { decode, encode } from '../../lib/codec.ts';
+import { LayeredMap } from '../../lib/collections/layered-map.ts';
 import { hex, type SongId } from '../../lib/ids.ts';
 import { SITTINGS_BYTES_MAX } from '../../lib/limits.ts';
 import { mix } from '../../lib/mix.ts';
@@ -30,12 +31,18 @@ const hashOfPlay = (songNumber: number, at: WallClock): number => mix(songNumber
 /** The fingerprint of the plays before a time. */
 export function fingerprintOf(times: TimesOfSongs, before: WallClock): number {
   let fingerprint = 0;
-  for (const [song, all] of times) {
+  times.forEach((all, song) => {
     const number = numberOf(song);
     for (let i = 0; i < all.length && (all[i] as number) < before; i++)
       fingerprint = (fingerprint + hashOfPlay(number, all[i] as number)) | 0;
-  }
+  });
   return fingerprint >>> 0;
+}
+
+/** Only looks at the songs whose plays differ. */
+export function haveSamePlaysBefore(time: WallClock, some: TimesOfSongs, others: TimesOfSongs): boolean {
+  const early = (times: Times = []): string => times.filter((at) => at < time).join();
+  return LayeredMap.changedKeys(some, others).every((song) => early(some.get(song)) === early(others.get(song)));
 }
 
 /** The plays from a time on, with their count. @param countMax gives up soon after finding more plays than this */

@@ -6,9 +6,12 @@
 //
 // A book isn't music: its plays are in the history and in play counts, but scrobbles, charts and recommendations read
 // `shared` or one of the `music…` queries, which leave them out.
+import { inTurns } from '../../lib/async/in-turns.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
+import { Ranking } from '../../lib/collections/ranking.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
 import { contentId, hex, ID_BYTES, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
@@ -20,11 +23,10 @@ import { hides, including, type StampedPlay } from './clearing.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { clearingOf, DEFAULT_HISTORY, HISTORY, type History, HISTORY_KEY, mergeHistory } from './history.ts';
 import { UNDATED_BEFORE } from './imports/combine-plays.ts';
-import { keptMusicIn, musicIn } from './play-music.ts';
+import { mergeTimes, PlayViews, type Times, type TimesOfSongs } from './play-views.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { checkProfile, type NamedProfile, type Profile, profilePart } from './base/profile.ts';
-import { recordingIdsIn, type SongRelations } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
 import {
   decodePlay,
@@ -37,7 +39,7 @@ import {
   stampedPlay,
 } from './play-records.ts';
 
-export { UNDATED_BEFORE };
+export { type Times, type TimesOfSongs, UNDATED_BEFORE };
 
 export interface Count {
   readonly times: number;
@@ -51,80 +53,18 @@ interface Listening {
   readonly profile: Profile;
   readonly song: SongId;
 }
-/** Wall times at which a person began to play or skip a song, in order. Never empty. */
-export type Times = readonly WallClock[];
-export type TimesOfSongs = ReadonlyMap<SongId, Times>;
 type AllTimes = Map<Profile, Map<SongId, Times>>;
 /** This kind's data: the times of everybody's plays and skips, and each person's history settings. */
 type Heard = Readonly<Record<PlayOrSkip, AllTimes>> & { readonly histories: Map<Profile, History> };
 
-interface Grouped {
-  readonly recordings: SongRelations;
-  readonly version: number;
-  /** Replaced rather than changed, because callers may keep it. */
-  times: TimesOfSongs;
-  /** The stored ids of each recording, other than the one that stands for it. */
-  readonly otherIds: Map<SongId, Set<SongId>>;
-  /** Stored ids whose times have changed since `times` was made. */
-  readonly changed: Set<SongId>;
-}
-
-/** A person's plays or skips by recording, cached until the recordings change. */
-const grouped = new WeakMap<TimesOfSongs, Grouped>();
+/** By the map that they derive from. */
+const views = new WeakMap<TimesOfSongs, PlayViews>();
+const NO_TIMES: TimesOfSongs = new Map();
 
 function setTimes(all: AllTimes, { profile, song }: Listening, times: Times | undefined): void {
   const stored = all.get(profile);
-  if (stored) grouped.get(stored)?.changed.add(song);
+  if (stored) views.get(stored)?.changed(song);
   setWithin(all, profile, song, times);
-}
-
-/** An app may repeat a report to a computer that stores it under another id, so equal times are the same play. */
-function mergeTimes(some: Times | undefined, others: Times): Times {
-  if (some === undefined) return others;
-  const known = new Set(some);
-  return [...some, ...others.filter((at) => !known.has(at))].sort((a, b) => a - b);
-}
-
-function byRecording(stored: TimesOfSongs | undefined, recordings: SongRelations): TimesOfSongs {
-  if (stored === undefined) return new Map();
-  let group = grouped.get(stored);
-  if (group?.recordings !== recordings || group.version !== recordings.linksVersion) {
-    group = newGroup(stored, recordings);
-    grouped.set(stored, group);
-  }
-  if (group.changed.size > 0) regroup(group, stored);
-  return group.times;
-}
-
-/** Most plays are stored under the id of their recording. Only the others are left for `regroup`. */
-function newGroup(stored: TimesOfSongs, recordings: SongRelations): Grouped {
-  const idOf = recordingIdsIn(recordings);
-  const times = new Map<SongId, Times>();
-  const changed = new Set<SongId>();
-  stored.forEach((all, song) => {
-    const id = idOf(song);
-    if (id === song) times.set(id, all);
-    else changed.add(song);
-  });
-  return { recordings, version: recordings.linksVersion, times, otherIds: new Map(), changed };
-}
-
-/** Adds up again only the recordings whose plays have changed. */
-function regroup(group: Grouped, stored: TimesOfSongs): void {
-  const { recordings, otherIds, changed } = group;
-  const times = new Map(group.times);
-  for (const song of changed) {
-    const id = recordings.idOf(song);
-    if (id !== song) otherIds.set(id, (otherIds.get(id) ?? new Set<SongId>()).add(song));
-    let merged = stored.get(id);
-    for (const other of otherIds.get(id) ?? []) {
-      const some = stored.get(other);
-      if (some) merged = mergeTimes(merged, some);
-    }
-    setOrDelete(times, id, merged);
-  }
-  changed.clear();
-  group.times = times;
 }
 
 const check = checker('BAD_OPERATION');
@@ -206,27 +146,47 @@ function unpack(bytes: Uint8Array): Heard {
 
 function totalsOf(histories: Iterable<TimesOfSongs>): ReadonlyMap<SongId, number> {
   const all = new Map<SongId, number>();
-  for (const songs of histories) for (const [song, times] of songs) all.set(song, (all.get(song) ?? 0) + times.length);
+  for (const songs of histories) songs.forEach((times, song) => all.set(song, (all.get(song) ?? 0) + times.length));
   return all;
 }
 
 class Plays {
   readonly #writer: Writer;
   readonly #heard: () => Heard;
+  readonly #catchingUp = new SerialQueue();
 
   constructor(writer: Writer, heard: () => Heard) {
     this.#writer = writer;
     this.#heard = heard;
   }
 
+  #viewsOf(profile: Profile, what: PlayOrSkip = 'play'): PlayViews | undefined {
+    const stored = this.#heard()[what].get(profile);
+    if (stored && !views.has(stored)) views.set(stored, new PlayViews(stored));
+    return stored && views.get(stored);
+  }
+
   #timesBy(profile: Profile, what: PlayOrSkip = 'play'): TimesOfSongs {
-    return byRecording(this.#heard()[what].get(profile), this.#writer.recordings);
+    return this.#viewsOf(profile, what)?.byRecording(this.#writer.recordings) ?? NO_TIMES;
+  }
+
+  /** After a start or an edit, the queries of whole histories have to look up every played song. Await this first, so that
+   *  they don't hold up other requests. */
+  catchUp(): Promise<void> {
+    return this.#catchingUp.run(async () => {
+      for (const profile of this.#heard().play.keys()) {
+        const steps = this.#viewsOf(profile)?.catchUp(this.#writer.recordings, this.#writer.musicTest);
+        if (steps) await inTurns(steps);
+      }
+    });
   }
 
   /** Songs that a person played, the most played first. */
-  of(profile: Profile): readonly (Count & { readonly song: SongId })[] {
-    const counts = [...this.#timesBy(profile)].map(([song, times]) => ({ song, ...countOf(times) }));
-    return counts.sort((a, b) => b.times - a.times || (a.song < b.song ? -1 : 1));
+  of(profile: Profile, limit = Infinity): readonly (Count & { readonly song: SongId })[] {
+    const history = this.#timesBy(profile);
+    const ranking = new Ranking<SongId>({ limit, idOf: (song) => song });
+    history.forEach((times, song) => ranking.offer(song, times.length));
+    return ranking.best().map(({ thing: song }) => ({ song, ...countOf(history.get(song) as Times) }));
   }
 
   /** How often a person played a song. Undefined for never.
@@ -255,14 +215,6 @@ class Plays {
     return at <= this.clearedUpTo(profile) || ids.some((id) => stored?.get(id)?.includes(at));
   }
 
-  /** The tracks that a person played, the latest first. Other albums with the same recordings are left out. */
-  recentTracks(profile: Profile): readonly SongId[] {
-    const played = Array.from(this.#heard().play.get(profile) ?? [], ([song, times]) => ({ song, ...countOf(times) }));
-    played.sort((a, b) => b.lastAt - a.lastAt || b.times - a.times || (a.song < b.song ? -1 : 1));
-    const dated = played.filter(({ lastAt }) => lastAt >= UNDATED_BEFORE);
-    return [...new Set(dated.map(({ song }) => this.#writer.recordings.trackOf(song)))];
-  }
-
   /** When a person played each recording, whether or not their listening is private or used for recommendations. */
   timesByRecording(profile: Profile): TimesOfSongs {
     return this.#timesBy(profile);
@@ -270,7 +222,7 @@ class Plays {
 
   /** The same plays by the ids that they are stored under, which tell from which album a recording was played. */
   timesByStoredId(profile: Profile): TimesOfSongs {
-    return this.#heard().play.get(profile) ?? new Map();
+    return this.#viewsOf(profile)?.byStoredId() ?? NO_TIMES;
   }
 
   /** False for a part of an audiobook or a podcast. */
@@ -280,17 +232,12 @@ class Plays {
 
   /** `timesByRecording` without books. */
   musicByRecording(profile: Profile): TimesOfSongs {
-    return keptMusicIn(this.#timesBy(profile), this.#writer.musicTest);
+    return this.#viewsOf(profile)?.musicByRecording(this.#writer.recordings, this.#writer.musicTest) ?? NO_TIMES;
   }
 
   /** `timesByStoredId` without books. */
   musicByStoredId(profile: Profile): TimesOfSongs {
-    return musicIn(this.timesByStoredId(profile), this.#writer.musicTest);
-  }
-
-  /** How often everyone except private listeners played each song, without books. */
-  musicTotals(): ReadonlyMap<SongId, number> {
-    return totalsOf(this.#publicListeners().map((person) => this.musicByRecording(person)));
+    return this.#viewsOf(profile)?.musicByStoredId(this.#writer.musicTest) ?? NO_TIMES;
   }
 
   skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
@@ -300,11 +247,12 @@ class Plays {
   /** When each person played each song, without books, private listeners and those who opted out of recommendations.
    *  @param own a person to include even if their listening is private, because the result is only for them */
   shared(own?: Profile): ReadonlyMap<Profile, TimesOfSongs> {
-    const sharing = this.#publicListeners(own).filter((profile) => this.historyOf(profile).counts);
+    const sharing = this.publicListeners(own).filter((profile) => this.historyOf(profile).counts);
     return new Map(sharing.map((profile) => [profile, this.musicByRecording(profile)]));
   }
 
-  #publicListeners(own?: Profile): readonly Profile[] {
+  /** Everyone with plays whose listening isn't private. @param own a person to include anyway */
+  publicListeners(own?: Profile): readonly Profile[] {
     return [...this.#heard().play.keys()].filter(
       (profile) => profile === own || !this.#writer.isListeningPrivate(profile),
     );
@@ -412,14 +360,14 @@ class Plays {
   timesOf(song: SongId, profile?: Profile): number {
     if (profile !== undefined) return this.countOf(profile, song)?.times ?? 0;
     let all = 0;
-    for (const person of this.#publicListeners()) all += this.timesOf(song, person);
+    for (const person of this.publicListeners()) all += this.timesOf(song, person);
     return all;
   }
 
   /** How often a person played each song; without a profile, how often everyone except private listeners did. */
   times(profile?: Profile): ReadonlyMap<SongId, number> {
     return totalsOf(
-      (profile === undefined ? this.#publicListeners() : [profile]).map((person) => this.#timesBy(person)),
+      (profile === undefined ? this.publicListeners() : [profile]).map((person) => this.#timesBy(person)),
     );
   }
 

@@ -144,8 +144,10 @@ async function listeningOf(people: People, profile: Profile, rules: Rules): Prom
   const { plays, stars, ratings } = people;
   const playlists: ListNames = usesAny(rules, 'playlist') ? await namesOfLists(people, profile) : new Map();
   const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
+  const usesPlays = usesAny(rules, 'plays', 'heard') || usesTotals(rules);
+  if (usesPlays) await plays.catchUp();
   return {
-    plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
+    plays: read(usesPlays, () => plays.timesByRecording(profile)),
     skips: read(usesAny(rules, 'skips'), () => plays.skipsOf(profile)),
     stars: read(
       usesAny(rules, 'starred', 'starredAt'),

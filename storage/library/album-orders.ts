@@ -1,5 +1,4 @@
-// Orders of albums: by their names and dates, by chance, and by what people play.
-import type { SongId } from '../../lib/ids.ts';
+// Orders of albums: by their names and dates, and by chance.
 import { mix } from '../../lib/mix.ts';
 import type { Album } from './album-artist-genre.ts';
 
@@ -72,16 +71,4 @@ export class Shuffle {
     }
     return keys;
   }
-}
-
-/** Albums that were played, those with most plays first. */
-export function mostPlayed(plays: ReadonlyMap<SongId, number>, albumOf: (song: SongId) => Album | undefined): Album[] {
-  const counts = new Map<Album, number>();
-  for (const [id, count] of plays) {
-    const album = albumOf(id);
-    if (album !== undefined) counts.set(album, (counts.get(album) ?? 0) + count);
-  }
-  return [...counts]
-    .sort(([a, playsOfA], [b, playsOfB]) => playsOfB - playsOfA || (a.id < b.id ? -1 : 1))
-    .map(([album]) => album);
 }

@@ -64,8 +64,8 @@ async function albumsIn(call: Call): Promise<FoundAlbums> {
   }
   if (type === 'highest') return (await peer.session()).library.albumsByIds(await highestRated(call), page);
   if (type === 'recent') {
-    const ids = await songData(peer, ({ plays }) => plays.recentTracks(who.profile));
-    return (await peer.session()).library.albumsOfSongs(ids, page);
+    const { library } = await peer.session();
+    return songData(peer, () => library.recentAlbums(who.profile, page));
   }
 
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;

@@ -43,7 +43,10 @@ class House {
     const people = {
       settled: async () => undefined,
       plays: {
-        times: (profile?: string) => (isAnna(profile) ? this.plays : new Map()),
+        catchUp: async () => undefined,
+        publicListeners: () => ['anna'],
+        timesByRecording: (profile: string) =>
+          new Map(Array.from(isAnna(profile) ? this.plays : [], ([song, count]) => [song, Array(count).fill(1)])),
         timesOf: (song: SongId, profile?: string) => (isAnna(profile) ? (this.plays.get(song) ?? 0) : 0),
       },
       stars: { of: () => [...this.loved].map((song) => ({ song, at: 0 })) },
@@ -200,7 +203,7 @@ t.test('a list shows only what was asked for, and never what the profile has hid
     name: 'Ben',
     at: 0,
   });
-  house.list.userDataChanged();
+  house.list.userDataChanged(['hidden']);
   t.same(await house.titles(anna), ['Fog']);
   t.same(await house.titles(), ['Fog', 'Rain', 'Sun'], 'others see them');
   await t.rejects(house.page({ only: 'loved' }), { code: 'BAD_USAGE' });

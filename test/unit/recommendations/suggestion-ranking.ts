@@ -53,6 +53,7 @@ function peopleOf({ plays = new Map(), loved = new Map(), alone = [] }: Listened
   const shared = new Map([...plays].filter(([profile]) => !alone.includes(profile)));
   return {
     plays: {
+      catchUp: async () => undefined,
       shared: () => shared,
       isMusic: () => true,
       historyOf: (profile: Profile) => ({ counts: !alone.includes(profile) }),
@@ -292,11 +293,11 @@ t.test('charts count what was played in their time', async (t) => {
   const { library } = await houseOf({});
   const plays = new Map([
     [ANNA, playsOf([1, 2], [1], [1])],
-    [BEN, playsOf([2], [2])],
+    [BEN, playsOf([2], [1])],
   ]);
   const from = NOW - 2 * DAY_MS - 1;
-  const { songs, plays: all } = chartsOf(plays, { from, to: NOW, limit: 1, library });
-  t.same([all, songs], [4, [{ thing: idOf(1), times: 2, people: [ANNA] }]]);
+  const { songs, plays: all } = await chartsOf(plays, { from, to: NOW, limit: 1, library });
+  t.same([all, songs], [4, [{ thing: idOf(1), times: 3, people: [ANNA, BEN] }]]);
 });
 
 t.test('a recording uses the sound of any of its encodings, and is found once', async (t) => {

@@ -51,7 +51,7 @@ function modelOf(plays: Plays, fetch: () => Promise<Archive | undefined> = async
   const people: any = {
     settled: async () => undefined,
     recordings: () => UNRELATED,
-    plays: { shared: () => new Map(state.isPrivate ? [] : [[ANNA, timesOf(plays)]]) },
+    plays: { catchUp: async () => undefined, shared: () => new Map(state.isPrivate ? [] : [[ANNA, timesOf(plays)]]) },
     profiles: { all: () => [] },
     playlists: { all: () => [], contentsSoFar: async () => ({ lateVersion: 0 }) },
   };

@@ -85,6 +85,6 @@ t.test('a play adds up only its own recording again', async (t) => {
   t.same((await play(best, 3))?.get(best), [2, 3]);
   const latest = await play(other, 4);
   t.same([latest?.get(best), latest?.get(other), latest?.get(third)], [[2, 3, 4], undefined, [1]]);
-  t.equal(lookups, 2);
+  t.equal(lookups, 1, 'the other id was looked up before');
   t.same(earlier?.get(best), [2], 'earlier results stay as they were');
 });

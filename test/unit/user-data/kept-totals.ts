@@ -1,4 +1,4 @@
-// Compares Home's cached totals and summaries with those computed from the registers alone.
+// Compares cached totals, tallies and summaries with those computed from the registers alone.
 import { isDeepStrictEqual } from 'node:util';
 import t, { type Test } from 'tap';
 import { randomId, type SongId } from '../../../lib/ids.ts';
@@ -16,9 +16,11 @@ import { openPeople, type People } from '../../../peer/user-data/user-data.ts';
 import type { Correction } from '../../../storage/library/correction.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { mergedAs } from '../../../storage/library/manual-grouping.ts';
+import { musicTestOf } from '../../../storage/library/music-test.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
+import { countedLists, talliedLists } from '../../fixtures/parts/counted-plays.ts';
 import { audioNamed, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
 import { openReplica, pullAll } from '../../fixtures/replica.ts';
 
@@ -26,6 +28,14 @@ const PEOPLE = [profileNamed('Anna'), profileNamed('Ben')];
 const NAMES = ['a', 'b', 'c', 'd', 'e', 'f'];
 const SONGS = NAMES.map((name) => audioNamed(name));
 const NOW = 1e12;
+const HOUR_MS = 3_600_000;
+const PERIODS = [
+  { from: 0, to: Infinity },
+  { from: NOW - 8 * HOUR_MS, to: NOW - 2 * HOUR_MS },
+];
+const QUESTIONS = PEOPLE.flatMap(({ profile: person }) => PERIODS.map((period) => ({ person, period })));
+
+const EDITS: readonly Correction[] = [{ album: 'a' }, { album: '' }, { artist: 'Bo' }, { genre: 'Audiobook' }];
 
 interface Disk {
   readonly store: OperationStore;
@@ -41,6 +51,7 @@ function start(t: Test, { store, replica }: Disk, library: Library, { hasSummari
     clock: new ManualClock(),
     knowsSong: () => true,
     recordings: () => library.recordings,
+    musicTest: () => musicTestOf(library),
     write: (changes) => replica.write(changes).then(() => 'replicated'),
     lamport: () => replica.clock.time,
     wall: () => NOW,
@@ -57,12 +68,15 @@ function start(t: Test, { store, replica }: Disk, library: Library, { hasSummari
     },
   });
   people.load();
-  const totals = async () => {
+  const totals = async (listsOf: typeof talliedLists | typeof countedLists = talliedLists) => {
     const together = await model.current();
+    const lists = [];
+    for (const question of QUESTIONS) lists.push(await listsOf({ people, library, ...question }));
     return {
-      times: PEOPLE.map(({ profile }) => people.plays.timesByRecording(profile)),
+      lists,
+      times: PEOPLE.map(({ profile }) => new Map(people.plays.timesByRecording(profile))),
       skips: PEOPLE.map(({ profile }) => people.plays.skipsOf(profile)),
-      recent: PEOPLE.map(({ profile }) => people.plays.recentTracks(profile)),
+      byStoredId: PEOPLE.map(({ profile }) => new Map(people.plays.timesByStoredId(profile))),
       playlists: await playlists.of(people.playlists.all()),
       together: SONGS.map((song) => new Map(Array.from(together.with(song), ([id, { affinity }]) => [id, affinity]))),
     };
@@ -72,7 +86,7 @@ function start(t: Test, { store, replica }: Disk, library: Library, { hasSummari
 
 async function computed(t: Test, disk: Disk, library: Library) {
   const { people, totals, kill } = start(t, disk, library, { hasSummaries: false });
-  const all = await totals().finally(kill);
+  const all = await totals(countedLists).finally(kill);
   // These are looked up song by song, which bypasses every cache.
   const times = PEOPLE.map(({ profile }) => {
     const rows = SONGS.map((id) => [library.recordings.idOf(id), people.plays.timesOfRecording(profile, id)] as const);
@@ -96,11 +110,11 @@ async function undoImport(people: People): Promise<void> {
   await new Undo({ people, past, parts: await people.imports.partsOf(past.profile), match: async () => [] }).run();
 }
 
-t.test('kept totals equal computed ones through plays, imports, undo, merges, renames and restarts', async (t) => {
+t.test('kept totals equal computed ones through plays, imports, undo, edits, renames and restarts', async (t) => {
   const random = seeded(t);
-  const time = (): number => NOW - Math.floor(random() * 12 * 3_600_000);
+  const time = (): number => NOW - Math.floor(random() * 12 * HOUR_MS);
   const song = (): SongId => oneOf(random, SONGS);
-  for (let round = 0; round < effort({ short: 1, long: 30 }); round++) {
+  for (let round = 0; round < effort({ short: 2, long: 30 }); round++) {
     const corrections = new Map<SongId, Correction>();
     const library = emptyLibrary({ of: ({ ids }) => ids.map((id) => corrections.get(id)).find(Boolean) });
     const correct = (name: string, correction: Correction): void => {
@@ -129,6 +143,10 @@ t.test('kept totals equal computed ones through plays, imports, undo, merges, re
       merge: () => [1, 2].map(() => correct(oneOf(random, NAMES), { recording: mergedAs(audioNamed('one')) })),
       'undo a merge': () => correct(oneOf(random, NAMES), {}),
       rename: (who) => run.people.profiles.rename(who, `${who.name} ${oneOf(random, NAMES)}`),
+      edit: () => correct(oneOf(random, NAMES), oneOf(random, EDITS)),
+      delete: () => putFiles(library, song(), []),
+      like: (who) => run.people.stars.star(who, [{ what: 'song', id: song() }]),
+      'play again': play,
       crash,
       restart: () => run.people.close().then(crash),
     };

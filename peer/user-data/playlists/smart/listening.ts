@@ -1,5 +1,6 @@
 // One person's plays, likes, ratings and playlists at one moment, as the rules of smart playlists see them.
 import { isDeepStrictEqual } from 'node:util';
+import { LayeredMap } from '../../../../lib/collections/layered-map.ts';
 import type { SongId } from '../../../../lib/ids.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
@@ -23,15 +24,11 @@ export interface Listening {
 
 /** The recordings whose data differs between two moments. */
 export function differences(earlier: Listening, later: Listening): SongId[] {
-  const songs: SongId[] = [];
-  for (const kind of Object.keys(later) as (keyof Listening)[]) {
-    const before = earlier[kind];
-    const after = later[kind];
-    if (before === after) continue;
-    for (const song of before.keys()) if (!after.has(song)) songs.push(song);
-    for (const [song, value] of after) if (!isDeepStrictEqual(before.get(song), value)) songs.push(song);
-  }
-  return songs;
+  return (Object.keys(later) as (keyof Listening)[]).flatMap((kind) =>
+    LayeredMap.changedKeys<SongId, unknown>(earlier[kind], later[kind]).filter(
+      (song) => !isDeepStrictEqual(earlier[kind].get(song), later[kind].get(song)),
+    ),
+  );
 }
 
 /** Returns a function that gathers the facts about a song that rules can test. */

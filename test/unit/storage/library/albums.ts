@@ -5,7 +5,7 @@ import { contentId, type PeerId, type SongId } from '../../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../../lib/random.ts';
 import type { FileDescription, Tags } from '../../../../lib/music/song.ts';
 import { LibraryApi } from '../../../../peer/library/browse.ts';
-import { mostPlayed, Shuffle } from '../../../../storage/library/album-orders.ts';
+import { Shuffle } from '../../../../storage/library/album-orders.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { matching } from '../../../../storage/library/matching.ts';
 import { plainName, sortText, splitDisc } from '../../../../lib/music/names.ts';
@@ -276,7 +276,7 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const library = libraryOf(songs);
   const songOf = (id: SongId) => songs.find((each) => each.id === id);
   const catalog = { soFar: async () => library, songs: async (ids: readonly SongId[]) => ids.map(songOf) };
-  const people = { plays: { musicTotals: () => new Map() } };
+  const people = {} as never;
   const api = new LibraryApi({
     catalog: { ...catalog, currentComputer: (peer) => peer },
     people,
@@ -366,16 +366,6 @@ t.test('lists stand in their order, without regard to articles', async (t) => {
     Array.from({ length: 20 }, (_, seed) => shuffled(albums, seed)[0]).some(
       (first) => first !== shuffled(albums, 7)[0],
     ),
-  );
-  const plays = new Map(
-    [
-      ['c', 2],
-      ['a', 5],
-    ].map(([name, count]) => [contentId<SongId>('song', name as string), count as number]),
-  );
-  t.same(
-    mostPlayed(plays, (id) => library.song(id)?.album?.of).map(({ name }) => name),
-    ['The Zoo', 'Aria'],
   );
 });
 

@@ -56,6 +56,6 @@ t.test("charts can count only one computer's songs", async (t) => {
   put(library, [laptop, file('Crane')]);
   const plays = new Map(['Heron', 'Crane'].map((name) => [audioNamed(name), [1]]));
   const query = { from: 0, to: 2, limit: 9, library, computer: laptop };
-  const charts = chartsOf(new Map([['anna' as Profile, plays]]), query);
+  const charts = await chartsOf(new Map([['anna' as Profile, plays]]), query);
   t.match(charts, { plays: 1, songs: [{ thing: audioNamed('Crane') }] });
 });

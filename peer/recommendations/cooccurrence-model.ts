@@ -1,16 +1,18 @@
 // Keeps the model of which songs occur together up to date. Each person's plays are grouped into sittings, which are
 // runs of songs played in one go. A new play only changes that person's recent sittings. The older ones are in an
 // archive, which comes from the computer that holds the `recommendations` role, or else is built here.
+import { LayeredMap } from '../../lib/collections/layered-map.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { declarationOf, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
-import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Times, TimesOfSongs } from '../user-data/play.ts';
+import { setOrDelete } from '../user-data/base/merge.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { recordingIdsIn } from '../user-data/base/song-relations.ts';
 import type { PlaylistContents } from '../user-data/playlists/contents.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
-import { type Archive, fingerprintOf, haveSamePlaysBefore, playsFrom, sittingsOf } from './sittings.ts';
+import { type Archive, fingerprintOf, playsFrom, sittingsOf } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';
 import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 
@@ -42,6 +44,8 @@ interface Archived {
 interface Sittings {
   readonly times: TimesOfSongs;
   readonly archived: Archived;
+  /** The plays that the archive lacks, and their sittings. */
+  readonly later: TimesOfSongs;
   readonly recent: SongLists;
 }
 
@@ -61,16 +65,31 @@ const indexed = (archive: Archive): Archived => ({ archive, lists: new SongLists
 const NO_ARCHIVE = indexed({ before: 0, fingerprint: 0, later: 0, lists: packLists([]) });
 
 /** Adds the sittings since an archive to it. Undefined if the archive doesn't match the history, or leaves too many new
- *  plays. @param matched a history that the archive is known to match */
-function continued(archived: Archived, times: TimesOfSongs, matched?: TimesOfSongs): Sittings | undefined {
+ *  plays. */
+function continued(archived: Archived, times: TimesOfSongs): Sittings | undefined {
   const { archive } = archived;
   const { later, count } = playsFrom(times, archive.before, archive.later + RECENT_PLAYS_MAX);
   if (count > archive.later + RECENT_PLAYS_MAX) return undefined;
-  const isMatch = matched
-    ? haveSamePlaysBefore(archive.before, matched, times)
-    : fingerprintOf(times, archive.before) === archive.fingerprint;
-  if (!isMatch) return undefined;
-  return { times, archived, recent: new SongLists(sittingsOf(later)) };
+  if (fingerprintOf(times, archive.before) !== archive.fingerprint) return undefined;
+  return withLater(archived, times, later);
+}
+
+/** Like `continued`, but only looks at the songs whose plays have changed. */
+function caughtUp({ archived, times: earlier, later: known }: Sittings, times: TimesOfSongs): Sittings | undefined {
+  const { archive } = archived;
+  const archivedOf = (all: Times = []): string => all.filter((at) => at < archive.before).join();
+  const candidates = new Map(known);
+  for (const song of LayeredMap.changedKeys(earlier, times)) {
+    if (archivedOf(earlier.get(song)) !== archivedOf(times.get(song))) return undefined;
+    setOrDelete(candidates, song, times.get(song));
+  }
+
+  const { later, count } = playsFrom(candidates, archive.before);
+  return count > archive.later + RECENT_PLAYS_MAX ? undefined : withLater(archived, times, later);
+}
+
+function withLater(archived: Archived, times: TimesOfSongs, later: TimesOfSongs): Sittings {
+  return { times, archived, later, recent: new SongLists(sittingsOf(later)) };
 }
 
 export class CooccurrenceModel {
@@ -129,7 +148,7 @@ export class CooccurrenceModel {
   async #update(person: Profile, times: TimesOfSongs, mayFetch: boolean): Promise<Sittings> {
     const known = this.#sittings.get(person);
     if (known?.times === times) return known;
-    let sittings = (known && continued(known.archived, times, known.times)) ?? continued(NO_ARCHIVE, times);
+    let sittings = (known && caughtUp(known, times)) ?? continued(NO_ARCHIVE, times);
     if (!sittings && mayFetch) {
       const fetched = await this.#options.fetch(person);
       sittings = fetched && continued(indexed(fetched), times);
@@ -143,8 +162,7 @@ export class CooccurrenceModel {
     const building = this.#building.get(times) ?? this.#options.build(times);
     this.#building.set(times, building);
     const archive = await building.finally(() => this.#building.delete(times));
-    const { later } = playsFrom(times, archive.before);
-    return { times, archived: indexed(archive), recent: new SongLists(sittingsOf(later)) };
+    return withLater(indexed(archive), times, playsFrom(times, archive.before).later);
   }
 }
 

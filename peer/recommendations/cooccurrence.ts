@@ -1,5 +1,4 @@
 // Finds songs that occur together: played in one sitting, added to one playlist, or liked at about the same time.
-import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { remembering } from '../../lib/collections/remembering.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -14,8 +13,6 @@ const WAYS = {
 
 /** With this much evidence, the confidence is one half. */
 const HALF_SURE = 4;
-/** Some 5 MB, for as long as one request lasts. */
-const FOUND_SONGS_MAX = 32_768;
 
 export interface Group {
   readonly way: keyof typeof WAYS;
@@ -41,26 +38,16 @@ export class Cooccurrence {
     this.evidence.reduce((sum, { way, lists }) => sum + WAYS[way].weight * lists.count(song), 0),
   );
 
-  /** The reason for each suggestion asks about the same seeds again. */
-  readonly #found = new LRUCache<SongId, ReadonlyMap<SongId, Shared>>({
-    maxSize: FOUND_SONGS_MAX,
-    sizeCalculation: ({ size }) => size + 1,
-    memoMethod: (song) => this.#find(song),
-  });
-
   constructor(evidence: readonly Evidence[]) {
     this.evidence = evidence;
   }
 
-  /** The songs that occur together with this one. */
-  with(song: SongId): ReadonlyMap<SongId, Shared> {
-    return this.#found.memo(song);
-  }
-
-  #find(song: SongId): ReadonlyMap<SongId, Shared> {
+  /** The songs that occur together with this one. @param among leaves out all other songs */
+  with(song: SongId, among?: ReadonlySet<SongId>): ReadonlyMap<SongId, Shared> {
     const meetings = new Map<SongId, Group[]>();
     for (const group of this.evidence) {
       group.lists.forEachNear(song, WAYS[group.way].reach, (other) => {
+        if (among && !among.has(other)) return;
         const met = meetings.get(other);
         if (met) met.push(group);
         else meetings.set(other, [group]);

@@ -51,7 +51,7 @@ function soundsLike(song: SongId, like: readonly SongId[], { sounds }: Sources):
 }
 
 function heardWith(song: SongId, like: readonly SongId[], { together }: Sources): Fact | undefined {
-  const shared = together.with(song);
+  const shared = together.with(song, new Set(like));
   const [best] = like
     .flatMap((other) => {
       const facts = shared.get(other);

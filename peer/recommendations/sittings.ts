@@ -1,7 +1,6 @@
 // Sittings: the songs that a person played in one go. The service turns a long history into an archive of finished
 // sittings, so that the main thread only has to sort the plays that came later.
 import { decode, encode } from '../../lib/codec.ts';
-import { LayeredMap } from '../../lib/collections/layered-map.ts';
 import { hex, type SongId } from '../../lib/ids.ts';
 import { SITTINGS_BYTES_MAX } from '../../lib/limits.ts';
 import { mix } from '../../lib/mix.ts';
@@ -37,12 +36,6 @@ export function fingerprintOf(times: TimesOfSongs, before: WallClock): number {
       fingerprint = (fingerprint + hashOfPlay(number, all[i] as number)) | 0;
   });
   return fingerprint >>> 0;
-}
-
-/** Only looks at the songs whose plays differ. */
-export function haveSamePlaysBefore(time: WallClock, some: TimesOfSongs, others: TimesOfSongs): boolean {
-  const early = (times: Times = []): string => times.filter((at) => at < time).join();
-  return LayeredMap.changedKeys(some, others).every((song) => early(some.get(song)) === early(others.get(song)));
 }
 
 /** The plays from a time on, with their count. @param countMax gives up soon after finding more plays than this */

@@ -8,8 +8,6 @@ import { mostFilesOnOneComputer } from '../../../../storage/library/file-counts.
 import type { Library } from '../../../../storage/library/library.ts';
 import type { Facts, Heard } from './fields.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
-import type { Rules } from './rules.ts';
-import { usesAny, usesTotals } from './sources.ts';
 
 const NEVER: Heard = { plays: 0, heardAt: 0 };
 
@@ -31,41 +29,91 @@ export function differences(earlier: Listening, later: Listening): SongId[] {
   );
 }
 
-/** Returns a function that gathers the facts about a song that rules can test. */
-export function factsFor(library: Library, listening: Listening, rules: Rules): (song: LibrarySong) => Facts {
-  const { plays, skips, stars, ratings, playlists } = listening;
-  const { recordings } = library;
-  const withTotals = usesTotals(rules);
-  const withFiles = usesAny(rules, 'files');
+interface Sources extends Listening {
+  readonly library: Library;
+  readonly totalOf: (group: Album | Artist) => Heard;
+}
+
+/** Rules test few facts of each song in the library, so each is only looked up when it is read. */
+class SongFacts implements Facts {
+  readonly file: LibrarySong;
+  readonly sharedRecording: SongId | undefined;
+  readonly #sources: Sources;
+  #id: SongId | undefined;
+  /** Undefined for a song that stands alone. */
+  readonly #linkedRecording: SongId | undefined;
+
+  constructor(song: LibrarySong, sources: Sources) {
+    this.file = song;
+    this.#sources = sources;
+    const { recordings } = sources.library;
+    if (recordings.standsAlone(song)) return;
+    this.#linkedRecording = recordings.idOf(this.id);
+    this.sharedRecording = recordings.tracksOf(this.id).length > 1 ? this.#linkedRecording : undefined;
+  }
+
+  get id(): SongId {
+    return (this.#id ??= this.file.id);
+  }
+
+  get #recording(): SongId {
+    return this.#linkedRecording ?? this.id;
+  }
+
+  get files(): number {
+    return mostFilesOnOneComputer(this.#sources.library, this.file);
+  }
+
+  get addedAt(): WallClock {
+    return 1_000 * this.file.firstAddedSeconds;
+  }
+
+  get plays(): number {
+    return this.#sources.plays.get(this.#recording)?.length ?? 0;
+  }
+
+  get heardAt(): WallClock {
+    return this.#sources.plays.get(this.#recording)?.at(-1) ?? 0;
+  }
+
+  get skips(): number {
+    return this.#sources.skips.get(this.#recording)?.times ?? 0;
+  }
+
+  get starredAt(): WallClock {
+    return this.#sources.stars.get(this.#recording) ?? 0;
+  }
+
+  get rating(): number {
+    return this.#sources.ratings.get(this.#recording) ?? 0;
+  }
+
+  get playlists(): readonly string[] {
+    return this.#sources.playlists.get(this.#recording) ?? [];
+  }
+
+  get album(): Heard {
+    const { album } = this.file;
+    return album ? this.#sources.totalOf(album.of) : NEVER;
+  }
+
+  get artist(): Heard {
+    const [artist] = this.file.artists;
+    return artist ? this.#sources.totalOf(artist.of) : NEVER;
+  }
+}
+
+/** Returns a function that gives the facts about a song that rules can test. */
+export function factsFor(library: Library, listening: Listening): (song: LibrarySong) => Facts {
   const totalOf = remembering(({ songs }: Album | Artist): Heard => {
     const total = { ...NEVER };
-    for (const recording of new Set(Array.from(songs, ({ id }) => recordings.idOf(id)))) {
-      const times = plays.get(recording) ?? [];
+    for (const recording of new Set(Array.from(songs, ({ id }) => library.recordings.idOf(id)))) {
+      const times = listening.plays.get(recording) ?? [];
       total.plays += times.length;
       total.heardAt = Math.max(total.heardAt, times.at(-1) ?? 0);
     }
     return total;
   });
-  return (song) => {
-    const { id } = song;
-    const isAlone = recordings.standsAlone(song);
-    const recording = isAlone ? id : recordings.idOf(id);
-    const times = plays.get(recording);
-    const [album, artist] = withTotals ? [song.album, song.artists[0]] : [];
-    return {
-      id,
-      sharedRecording: !isAlone && recordings.tracksOf(id).length > 1 ? recording : undefined,
-      file: song,
-      files: withFiles ? mostFilesOnOneComputer(library, song) : 0,
-      addedAt: 1_000 * song.firstAddedSeconds,
-      plays: times?.length ?? 0,
-      heardAt: times?.at(-1) ?? 0,
-      skips: skips.get(recording)?.times ?? 0,
-      starredAt: stars.get(recording) ?? 0,
-      rating: ratings.get(recording) ?? 0,
-      playlists: playlists.get(recording) ?? [],
-      album: album ? totalOf(album.of) : NEVER,
-      artist: artist ? totalOf(artist.of) : NEVER,
-    };
-  };
+  const sources = { ...listening, library, totalOf };
+  return (song) => new SongFacts(song, sources);
 }

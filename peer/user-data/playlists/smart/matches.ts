@@ -72,7 +72,7 @@ function changedRows({ library, listening, rules }: Search, before: Matches): Re
 function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): Tracks {
   const { library, listening, rules } = search;
   const selection = new Selection(rules, search);
-  const factsOf = factsFor(library, listening, rules);
+  const factsOf = factsFor(library, listening);
   const factsAt = remembering((row: number) => factsOf(library.trackAt(row) as LibrarySong));
   const numberAt = remembering((row: number) => selection.add(factsAt(row)));
 
@@ -94,7 +94,7 @@ function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): 
 function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks> {
   const { library, listening, rules } = search;
   const selection = new Selection(rules, search);
-  const factsOf = factsFor(library, listening, rules);
+  const factsOf = factsFor(library, listening);
 
   const found: number[] = [];
   const shared = new Map<number, SongId>();

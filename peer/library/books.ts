@@ -4,7 +4,14 @@ import type { Millis } from '../../lib/time.ts';
 import type { Album } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobookAlbum } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { markedRecordings, progressOf, type Stores, toRecording } from './progress.ts';
+import {
+  type MarkedRecordings,
+  markedRecordings,
+  marksStateOf,
+  progressOf,
+  type Stores,
+  toRecording,
+} from './progress.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
@@ -21,23 +28,25 @@ export function bookProgressOf(
   profile: Profile,
   { people, library }: { readonly people: People; readonly library: Library },
 ): Promise<BookProgress> {
-  const state = [profile, people.versionOf('bookmarks'), people.versionOf('finished'), library.version].join();
+  const state = marksStateOf(people, profile);
   const kept = latest.get(people);
   if (kept?.state === state) return kept.progress;
 
-  const progress = inTurns(findTimesLeft(profile, { people, library }));
+  const progress = markedRecordings(people, profile).then((marked) =>
+    inTurns(findTimesLeft(profile, marked, { people, library })),
+  );
   latest.set(people, { state, progress });
   return progress;
 }
 
 /** Looks only at the books that the person has begun, so the size of the library doesn't matter. */
-function* findTimesLeft(profile: Profile, stores: Stores): Steps<BookProgress> {
-  const { people, library } = stores;
+function* findTimesLeft(profile: Profile, marked: MarkedRecordings, stores: Stores): Steps<BookProgress> {
+  const { library } = stores;
   const progress = progressOf(profile, stores);
   const timesLeft = new Map<Album, Millis>();
 
-  let partsSeen = PARTS_PER_STEP;
-  for (const { song: id } of markedRecordings(people, profile)) {
+  let partsSeen = 0;
+  for (const { song: id } of marked) {
     if (partsSeen >= PARTS_PER_STEP) {
       partsSeen = 0;
       yield;

@@ -1,4 +1,5 @@
 // Reads and saves a person's places in books and other long recordings. The rules are in lib/playback/progress.ts.
+import { inTurns, type Steps, visiting } from '../../lib/async/in-turns.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { type Bookmark, type Marks, openBookmark, stampOf } from '../../lib/playback/marks.ts';
 import { Progress, type StoredProgress } from '../../lib/playback/progress.ts';
@@ -86,12 +87,40 @@ const chapterIdsOf = (people: Places, song: SongId): SongId[] =>
     .chaptersOf(song)
     .flatMap((chapters) => chapters.map(({ id }) => id));
 
-/** The recordings that have a bookmark or a finish, the greatest stamp first. */
-export function markedRecordings(people: Places, profile: Profile): { readonly song: SongId; readonly marks: Marks }[] {
-  const marked = [...people.bookmarks.of(profile), ...people.finished.of(profile)];
-  const songs = new Set(marked.map(({ song }) => people.recordings().idOf(song)));
-  const all = [...songs].map((song) => ({ song, marks: marksOf(people, profile, song) }));
-  return all.sort((a, b) => stampOf(b.marks) - stampOf(a.marks));
+type VersionedPlaces = Places & Pick<People, 'versionOf'>;
+
+/** A text that changes whenever a person's marks may have, or the recordings that they belong to. */
+export const marksStateOf = (people: VersionedPlaces, profile: Profile): string =>
+  [profile, people.versionOf('bookmarks'), people.versionOf('finished'), people.recordings().version].join();
+
+export type MarkedRecordings = readonly { readonly song: SongId; readonly marks: Marks }[];
+
+const latestMarked = new WeakMap<
+  VersionedPlaces,
+  { readonly state: string; readonly all: Promise<MarkedRecordings> }
+>();
+
+const RECORDINGS_PER_STEP = 512;
+
+function* findMarked(people: Places, profile: Profile): Steps<MarkedRecordings> {
+  const stored = [...people.bookmarks.of(profile), ...people.finished.of(profile)];
+  yield;
+
+  const marks = new Map<SongId, Marks>();
+  yield* visiting(stored, RECORDINGS_PER_STEP, ({ song }) => {
+    const id = people.recordings().idOf(song);
+    if (!marks.has(id)) marks.set(id, marksOf(people, profile, id));
+  });
+  return Array.from(marks, ([song, own]) => ({ song, marks: own })).sort((a, b) => stampOf(b.marks) - stampOf(a.marks));
+}
+
+/** The recordings that have a bookmark or a finish, the greatest stamp first. The latest result is kept. */
+export function markedRecordings(people: VersionedPlaces, profile: Profile): Promise<MarkedRecordings> {
+  const state = marksStateOf(people, profile);
+  const kept = latestMarked.get(people);
+  const all = kept?.state === state ? kept.all : inTurns(findMarked(people, profile));
+  latestMarked.set(people, { state, all });
+  return all;
 }
 
 export type OpenBookmark = Bookmark & {
@@ -101,11 +130,7 @@ export type OpenBookmark = Bookmark & {
 };
 
 /** The bookmarks that no finish has replaced, the greatest stamp first. */
-export function openBookmarks(
-  people: Places,
-  profile: Profile,
-  marked = markedRecordings(people, profile),
-): OpenBookmark[] {
+export function openBookmarks(people: Places, profile: Profile, marked: MarkedRecordings): OpenBookmark[] {
   return marked.flatMap(({ song, marks }) => {
     const bookmark = openBookmark(marks);
     if (!bookmark) return [];

@@ -8,6 +8,7 @@ import { positionInChapter } from '../../storage/library/spoken/cue-chapters.ts'
 import type { ChapterReport } from '../library/chapter-places.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { allIdsOf } from '../user-data/base/song-relations.ts';
+import type { People } from '../user-data/user-data.ts';
 import { markedRecordings, openBookmarks, recordingOf, type Stores } from '../library/progress.ts';
 
 /** The ids for which a position in a recording holds. It doesn't for the cue tracks of a book. */
@@ -23,11 +24,11 @@ function cueTrackAt(song: SongId, positionMs: Millis, { recordings }: Stores['li
   return undefined;
 }
 
-export function bookmarksJson(
+export async function bookmarksJson(
   profile: Profile,
-  { people, library }: Stores,
-): { readonly bookmarks: BookmarkJson[]; readonly finished: FinishedJson[] } {
-  const marked = markedRecordings(people, profile);
+  { people, library }: Stores & { readonly people: People },
+): Promise<{ readonly bookmarks: BookmarkJson[]; readonly finished: FinishedJson[] }> {
+  const marked = await markedRecordings(people, profile);
   const bookmarks = openBookmarks(people, profile, marked).map((bookmark): BookmarkJson => {
     const { song, positionMs, comment, at, jump } = bookmark;
     const recording = recordingOf(song, library);

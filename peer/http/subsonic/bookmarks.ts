@@ -1,7 +1,7 @@
 // Calls by which apps save and read a person's position in a recording.
 import { hasPlace, isInCredits } from '../../../lib/playback/resumable.ts';
 import { placeInFile } from '../../library/chapter-places.ts';
-import { bookmarkedMsOf, openBookmarks, recordingOf, saveProgress } from '../../library/progress.ts';
+import { bookmarkedMsOf, markedRecordings, openBookmarks, recordingOf, saveProgress } from '../../library/progress.ts';
 import { songData } from '../shared.ts';
 import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
@@ -14,7 +14,9 @@ import { toSubsonicSongs } from './to-subsonic.ts';
 /** Leaves out the bookmarks of songs that nobody has any more. */
 async function getBookmarks(call: Call): Promise<Content> {
   const { peer, who } = call;
-  const all = await songData(peer, (people) => openBookmarks(people, who.profile));
+  const all = await songData(peer, async (people) =>
+    openBookmarks(people, who.profile, await markedRecordings(people, who.profile)),
+  );
   const songs = await songsOf(
     call,
     all.map(({ song }) => song),

@@ -48,9 +48,10 @@ function house(options: Partial<PeopleInMemoryOptions> = {}) {
       await people.settled();
       clock.wall += 10 * MINUTE_MS;
     },
-    bookmarks: (who = ANNA) => json(who).bookmarks.map((one) => [titleOf(one.songIds[0] as SongId), one.positionMs]),
-    finished: (who = ANNA) => json(who).finished.map(({ songIds }) => titleOf(songIds[0] as SongId)),
-    jump: () => json(ANNA).bookmarks[0]?.jump,
+    bookmarks: async (who = ANNA) =>
+      (await json(who)).bookmarks.map((one) => [titleOf(one.songIds[0] as SongId), one.positionMs]),
+    finished: async (who = ANNA) => (await json(who)).finished.map(({ songIds }) => titleOf(songIds[0] as SongId)),
+    jump: async () => (await json(ANNA)).bookmarks[0]?.jump,
     /** Where the book or podcast of this file continues, and its minutes left. */
     continues(title = 'One'): string {
       const progress = progressOf(ANNA.profile, { people, library });
@@ -68,13 +69,17 @@ t.test('a part that is heard to its end is finished, until it is heard again for
   await save([place('One', 50_000)]);
   await save([place('One', END_MS)]);
   await save([place('Two', END_MS)]);
-  t.same([finished(), bookmarks()], [['Two', 'One'], []]);
+  t.same([await finished(), await bookmarks()], [['Two', 'One'], []]);
 
   await save([place('One', 3_000)]);
-  t.same([finished(), bookmarks()], [['Two', 'One'], [['One', 3_000]]], 'a false start changes only the current part');
+  t.same(
+    [await finished(), await bookmarks()],
+    [['Two', 'One'], [['One', 3_000]]],
+    'a false start changes only the current part',
+  );
 
   await save([place('One', 50_000)]);
-  t.same([finished(), bookmarks()], [['Two'], [['One', 50_000]]]);
+  t.same([await finished(), await bookmarks()], [['Two'], [['One', 50_000]]]);
 });
 
 t.test('a finished book starts over from the part that is heard again, but a podcast does not', async (t) => {
@@ -97,23 +102,23 @@ t.test('taking back Mark as finished returns to the place, and keeps what was he
   const { save, continues, finished, bookmarks } = house();
   await save([place('One', END_MS), place('Two', 5 * MINUTE_MS)]);
   await save(markBook(true));
-  t.same([continues(), bookmarks()], ['finished', []]);
+  t.same([continues(), await bookmarks()], ['finished', []]);
 
   await save(markBook(false));
-  t.same([continues(), finished()], ['Two 5, 15 left', ['One']]);
+  t.same([continues(), await finished()], ['Two 5, 15 left', ['One']]);
 });
 
 t.test('a move of more than five minutes remembers where it came from, also through a search', async (t) => {
   const { save, jump, clock } = house();
   await save([place('Two', 4 * MINUTE_MS)]);
   await save([place('Two', 5 * MINUTE_MS)]);
-  t.equal(jump(), undefined);
+  t.equal(await jump(), undefined);
 
   await save([place('One', 0)]);
   clock.wall -= 10 * MINUTE_MS;
   await save([{ ...place('Three', MINUTE_MS), isJump: true }]);
   await save([place('Three', 2 * MINUTE_MS)]);
-  t.same(jump(), { song: idOf('Two'), positionMs: 5 * MINUTE_MS, landedMs: MINUTE_MS, isLong: true });
+  t.same(await jump(), { song: idOf('Two'), positionMs: 5 * MINUTE_MS, landedMs: MINUTE_MS, isLong: true });
 });
 
 t.test('after a clock was far ahead, every later place and finish still wins', async (t) => {
@@ -153,19 +158,23 @@ t.test('marking as unfinished resets a recording, and ordinary songs store nothi
 
   await save([mark('One', true), place('Two', 50_000)]);
   await save([mark('One', false), mark('Two', false)]);
-  t.same([finished(), bookmarks()], [[], []]);
+  t.same([await finished(), await bookmarks()], [[], []]);
 });
 
 t.test('a late place is accepted only if it was heard after the latest place or finish in its book', async (t) => {
   for (const [what, atHome] of Object.entries({ place: place('Three', 70_000), finish: place('Three', END_MS) })) {
     const { save, bookmarks, finished } = house();
     await save([atHome]);
-    const before = [bookmarks(), finished()];
+    const before = [await bookmarks(), await finished()];
     await save([late(place('One', END_MS), 12), late(place('Two', 50_000), 11)]);
-    t.same([bookmarks(), finished()], before, `places from before a ${what} in another part are ignored`);
+    t.same([await bookmarks(), await finished()], before, `places from before a ${what} in another part are ignored`);
 
     await save([late(place('Two', 50_000), 18), late(place('One', END_MS), 19)]);
-    t.same([bookmarks()[0], finished()[0]], [['Two', 50_000], 'One'], `those from after a ${what} are stored`);
+    t.same(
+      [(await bookmarks())[0], (await finished())[0]],
+      [['Two', 50_000], 'One'],
+      `those from after a ${what} are stored`,
+    );
   }
 });
 
@@ -173,7 +182,7 @@ t.test('a late place keeps the time at which it was heard, so a second phone can
   const { save, bookmarks } = house();
   await save([late(place('One', 50_000), 60)]);
   await save([late(place('One', 90_000), 40)]);
-  t.same(bookmarks(), [['One', 90_000]]);
+  t.same(await bookmarks(), [['One', 90_000]]);
 });
 
 t.test("another episode, another book and another person don't outdate a late place", async (t) => {
@@ -182,8 +191,8 @@ t.test("another episode, another book and another person don't outdate a late pl
   await save([place('One', 80_000)], BEN);
   await save([late(place('Monday', 50_000), 61), late(place('Tuesday', 50_000), 61), late(place('One', 50_000), 60)]);
 
-  t.same(Object.fromEntries(bookmarks()), { One: 50_000, Monday: 50_000, Other: 70_000, Tuesday: 70_000 });
-  t.same(bookmarks(BEN), [['One', 80_000]]);
+  t.same(Object.fromEntries(await bookmarks()), { One: 50_000, Monday: 50_000, Other: 70_000, Tuesday: 70_000 });
+  t.same(await bookmarks(BEN), [['One', 80_000]]);
 });
 
 t.test('a bookmark from a computer whose clock was far ahead blocks no later place', async (t) => {
@@ -191,7 +200,7 @@ t.test('a bookmark from a computer whose clock was far ahead blocks no later pla
   await save([place('One', 70_000)]);
   clock.wall -= 365 * 24 * 60 * MINUTE_MS;
   await save([late(place('Two', 50_000), 5)]);
-  t.same(bookmarks()[0], ['Two', 50_000]);
+  t.same((await bookmarks())[0], ['Two', 50_000]);
 });
 
 t.test('what is finished follows its recording to a better file, and is read again at a start', async (t) => {
@@ -203,7 +212,7 @@ t.test('what is finished follows its recording to a better file, and is read aga
 
   people.load();
   await people.settled();
-  t.same([finished(), bookmarks()], [['One'], [['Two', 50_000]]]);
+  t.same([await finished(), await bookmarks()], [['One'], [['Two', 50_000]]]);
 
   recordings = upgraded;
   t.same(people.finished.of(ANNA.profile), [{ song: better, finishedAt: 1e12 }]);
@@ -228,7 +237,7 @@ t.test("a backup and a person's export restore what is finished, and leave later
   const fresh = house();
   t.equal((await restore(fresh, everyone)).added.finished, 3);
   await fresh.people.settled();
-  t.same([fresh.finished(), fresh.finished(BEN)], [['Two', 'One'], ['Other']]);
+  t.same([await fresh.finished(), await fresh.finished(BEN)], [['Two', 'One'], ['Other']]);
   t.same((await restore(fresh, everyone)).keys, [], 'a second restore adds nothing');
 
   await old.save([place('One', 70_000), place('Three', END_MS)]);

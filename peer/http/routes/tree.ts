@@ -1,5 +1,6 @@
 // Routes for the tree of shown folders.
 import type { treeRoutes } from '../../../lib/api/tree.ts';
+import { inTurns } from '../../../lib/async/in-turns.ts';
 import type { Directory } from '../../library/folders/directories.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
 import { type Caller, librariesFor } from '../auth/viewers.ts';
@@ -14,6 +15,7 @@ async function open(
   const { folder, library } = call.query;
   const { folderTree } = await call.core.session();
   const view = await folderTree.view(await librariesFor(call, { library }));
+  if (folder === undefined) await inTurns(view.countBelow(view.top));
   return { view, directory: found(folder === undefined ? view.top : (view.find(folder) ?? null), 'folder') };
 }
 

@@ -1,12 +1,15 @@
 // The tree of shown folders, narrowed to some libraries. Folders that lead to no track are left out. A view remembers
 // what it has counted, so it is replaced when the tree or the library changes.
 import type { FolderJson, FolderPageJson } from '../../../lib/api/tree.ts';
+import { atOnce, type Steps, visiting } from '../../../lib/async/in-turns.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { type LibraryScope, within } from '../libraries.ts';
 import type { Directories, Directory } from './directories.ts';
 import type { PieceStore } from './piece.ts';
+
+const FOLDERS_PER_STEP = 1_024;
 
 export class FolderView {
   readonly library: Library;
@@ -54,12 +57,21 @@ export class FolderView {
   totalOf(directory: Directory): number {
     if (!this.scope || directory.total === 0) return directory.total;
 
+    if (!this.#totals.has(directory)) atOnce(this.countBelow(directory));
+    return this.#totals.get(directory) ?? 0;
+  }
+
+  /** Does the work of `totalOf` ahead, in steps. */
+  *countBelow(directory: Directory): Steps<void> {
     const totals = this.#totals;
-    for (const each of totals.has(directory) ? [] : directory.withAllBelow().reverse()) {
-      const below = (each.children ?? []).reduce((sum, child) => sum + (totals.get(child) ?? 0), 0);
-      if (!totals.has(each)) totals.set(each, this.rowsIn(each).length + below);
-    }
-    return totals.get(directory) ?? 0;
+    if (!this.scope || totals.has(directory)) return;
+    yield* visiting(directory.withAllBelow().reverse(), FOLDERS_PER_STEP, (each) => {
+      if (totals.has(each)) return;
+      let total = 0;
+      for (const child of each.children ?? []) total += totals.get(child) ?? 0;
+      for (const row of each.rows) if (this.covers(row)) total += 1;
+      totals.set(each, total);
+    });
   }
 
   foldersIn({ children = [] }: Directory): Directory[] {
@@ -72,9 +84,18 @@ export class FolderView {
 
   /** A folder's own tracks, and then those of each subfolder. A track that is in several is listed once. */
   rowsBelow(directory: Directory): number[] {
-    const rows = new Set<number>();
-    for (const each of directory.withAllBelow()) for (const row of this.rowsIn(each)) rows.add(row);
-    return [...rows];
+    const rows = new Array<number>(this.totalOf(directory));
+    const isListed = new Uint8Array(this.library.glanceAtRow(0).columns.end);
+    let count = 0;
+    for (const each of directory.withAllBelow()) {
+      if (this.totalOf(each) === 0) continue;
+      for (const row of this.rowsIn(each)) {
+        if (!isListed[row]) rows[count++] = row;
+        isListed[row] = 1;
+      }
+    }
+    rows.length = count;
+    return rows;
   }
 
   tracksAt(rows: readonly number[]): LibrarySong[] {

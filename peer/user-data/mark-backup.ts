@@ -1,4 +1,5 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
+import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import type { RestoreCount } from '../../lib/user-data/kinds.ts';
@@ -33,6 +34,8 @@ const defineMarkLine = (type: MarkType) =>
   });
 
 export type MarkRecord = codec.Decoded<ReturnType<typeof defineMarkLine>>;
+
+const MARKS_PER_TURN = 1_000;
 
 interface People {
   readonly hidden: ActionsOf<typeof hidden>;
@@ -87,7 +90,9 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
     // The oldest first, because likes with the same date are listed in the order in which they were written.
     async *export({ people, store, library }) {
       const all: { readonly record: MarkRecord; readonly lamport: number }[] = [];
+      let read = 0;
       for (const [key, mark] of await storedMarks(store, register)) {
+        if (++read % MARKS_PER_TURN === 0) await setImmediate();
         const marked = MARK_KEYS[register].parse(key);
         if (!marked) continue;
         const value = mark.record.number;

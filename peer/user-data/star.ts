@@ -34,7 +34,7 @@ export const stars = defineMarks({
       marks.of(profile, 'song').map(({ id, number }) => ({ song: id as SongId, at: number })),
 
     /** Every id under which a client may know a person's starred songs. */
-    songIdsOf: (profile: Profile): readonly SongId[] => marks.songIdsOf(profile),
+    songIdsOf: (profile: Profile): Promise<readonly SongId[]> => marks.songIdsOf(profile),
 
     /** Starred albums of a person, the latest first. */
     albumsOf: (profile: Profile) => namedStars(marks, profile, 'album'),

@@ -34,8 +34,8 @@ export const starHandlers: Handlers<typeof starRoutes> = {
 
   'GET /api/stars/ids': async (call) => {
     const who = await readableProfile(call, call.query.profile);
-    return songData(call.core, ({ stars }) => ({
-      songs: stars.songIdsOf(who),
+    return songData(call.core, async ({ stars }) => ({
+      songs: await stars.songIdsOf(who),
       albums: stars.albumsOf(who).map(({ id }) => id),
       artists: stars.artistsOf(who).map(({ id }) => id),
     }));

@@ -49,10 +49,16 @@ export function areOtherVersions(a: Row, b: Row): boolean {
   return SONG_TRAITS.some((trait) => differ(a, b, trait));
 }
 
+function isContested(songs: readonly Row[], trait: Trait): boolean {
+  const values = songs.map(trait).filter((value) => value !== undefined);
+  return values.some((value) => value !== values[0]);
+}
+
 /** A key for each track, equal for those that may be one recording. An untagged one must not link two versions.
  *  @param tracks the encodings of each */
 export function versionKeys(tracks: readonly (readonly Row[])[]): string[] {
-  const contested = SONG_TRAITS.filter((trait) => valuesOf(tracks.flat(), trait).length > 1);
+  const songs = tracks.flat();
+  const contested = SONG_TRAITS.filter((trait) => isContested(songs, trait));
   return tracks.map((track) => JSON.stringify(contested.map((trait) => valuesOf(track, trait).sort())));
 }
 

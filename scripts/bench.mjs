@@ -14,6 +14,7 @@ const all = [
   'copying/copying',
   'scale',
   'sweep',
+  'music-apps',
   'idle',
   'idle-abroad',
   'paces/paces',

@@ -311,6 +311,7 @@ export class Coordination {
     }
     this.#claims.excuse(({ isResting }) => isResting, now);
     this.#leases.wake(now);
+    this.#grants?.excuseResting(now);
     // The coordinator's own leases run from its pulses. Other holders have to ask.
     if (this.#grants) this.pulse(now);
     return [...effects, ...this.#lease(this.#leases.check(this.coordinator, now), now)];

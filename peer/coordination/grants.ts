@@ -28,6 +28,8 @@ const SETTLED_MS: Millis = 60_000;
 const TICK_MS: Millis = 100;
 /** While nothing is pending. It is short enough to notice a silent holder well before UNCONFIRMED_MS has passed. */
 const SETTLED_TICK_MS: Millis = 1_000;
+/** At rest no role needs confirming, so a tick only checks whether one should be handed over. */
+const RESTING_TICK_MS: Millis = 60_000;
 
 export type HandOverReason = 'first' | 'died' | 'left' | 'silent' | 'unheard' | 'balance' | ReleaseReason;
 
@@ -136,7 +138,15 @@ export class Grants {
 
   /** To be called after every input: brings the next tick forward if the input has left something to wait for. */
   hurry(now: Millis): GrantEffect[] {
-    return this.#tickDueAt > now + TICK_MS && !this.#isSettled(now) ? [this.#tick(now)] : [];
+    return this.#tickDueAt > now + TICK_MS && this.#tickDueAt > now + this.#tickEveryMs(now) ? [this.#tick(now)] : [];
+  }
+
+  /** A role needs no confirmation while either side rests. Membership notices if its holder has gone. Call this before
+   *  the pulse that ends a rest, so that the holders' time to confirm counts from then. */
+  excuseResting(now: Millis): void {
+    const isResting = this.#isResting(this.self);
+    for (const slot of this.#slots.values())
+      if (slot.claimed && (isResting || this.#isResting(slot.holder))) slot.confirmedAt = now;
   }
 
   /** The leases of other peers that the coordinator's next pulse renews. */
@@ -252,10 +262,8 @@ export class Grants {
 
   expired(now: Millis): GrantEffect[] {
     const effects: GrantEffect[] = [];
+    this.excuseResting(now);
     for (const [role, slot] of [...this.#slots]) {
-      // A role needs no confirmation while either side rests. Membership notices if its holder has gone.
-      const isResting = this.#isResting(slot.holder) || this.#isResting(this.self);
-      if (slot.claimed && isResting) slot.confirmedAt = now;
       if (now - slot.confirmedAt > UNCONFIRMED_MS) {
         // who does not confirm one role confirms no other
         for (const every of ROLES) this.#barred.set(`${every}/${slot.holder}`, { until: now + BARRED_MS, ofProcess: false });
@@ -381,15 +389,22 @@ export class Grants {
   /** Every role either has a holder that confirms it, or has nobody who could hold it. */
   #isSettled(now: Millis): boolean {
     if (this.#isDeaf()) return false;
+    const isResting = this.#isResting(this.self);
     for (const [role, { holder, claimed, confirmedAt }] of this.#slots) {
       const offer = this.#offers.get(holder);
-      if (!claimed || now - confirmedAt >= LEASE_MS || offer?.roles.includes(role) === false) return false;
+      if (!claimed || (!isResting && now - confirmedAt >= LEASE_MS) || offer?.roles.includes(role) === false) return false;
     }
     return [...this.#vacancies.keys()].every((role) => this.#able(role, now).length === 0);
   }
 
+  #tickEveryMs(now: Millis): Millis {
+    if (!this.#isSettled(now)) return TICK_MS;
+    return this.#isResting(this.self) ? RESTING_TICK_MS : SETTLED_TICK_MS;
+  }
+
   #tick(now: Millis): GrantEffect {
-    const ms = this.#isSettled(now) ? untilNextMultiple(now, SETTLED_TICK_MS) : TICK_MS;
+    const everyMs = this.#tickEveryMs(now);
+    const ms = everyMs === TICK_MS ? TICK_MS : untilNextMultiple(now, everyMs);
     this.#tickDueAt = now + ms;
     return { kind: 'arm', timer: 'grants', ms };
   }

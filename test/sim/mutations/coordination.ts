@@ -139,7 +139,7 @@ const MUTATIONS: readonly Hunt[] = [
   {
     name: 'resting-holder-unheard',
     why: 'The coordinator expects a resting holder to confirm its roles as often as an active one, and takes them away.',
-    patches: [{ file: GRANTS, find: 'if (slot.claimed && isResting)', replace: 'if (slot.holder === undefined)' }],
+    patches: [{ file: GRANTS, find: 'if (slot.claimed && (isResting || this.#isResting(slot.holder)))', replace: 'if (slot.holder === undefined)' }],
     family: 'pace-healthy',
   },
   {

@@ -238,3 +238,16 @@ t.test('a coordinator that has slept waits for the holders before it gives their
     [],
   );
 });
+
+t.test('a resting coordinator reviews its grants once a minute, and every second as soon as it wakes', async (t) => {
+  const { room, events, pass } = resting();
+  const isReview = (event: RoomEvent): boolean =>
+    event.kind === 'effect' && event.input.kind === 'expired' && event.input.timer === 'grants';
+  const reviews = (): number => events.splice(0).filter(isReview).length;
+  pass(600_000);
+  t.equal(reviews(), 10);
+
+  room.wake('a');
+  pass(5_000);
+  t.ok(reviews() >= 4);
+});

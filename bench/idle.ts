@@ -22,7 +22,7 @@ const SONGS = 2;
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */
 const SETTLE_MS: Millis = 80_000;
 const REST_TIMEOUT_MS: Millis = 70_000;
-const GOALS = { cpuMs: 10, packets: 3, wakeUps: 0.7, loopbackPacketsPerSecond: 1, opensPerMinute: 20 };
+const GOALS = { cpuMs: 4, packets: 3, wakeUps: 0.7, loopbackPacketsPerSecond: 1, opensPerMinute: 20 };
 
 /** Prints a line whenever a file below a folder is opened. Node's own watcher can't report that. */
 const WATCH_OPENS = `

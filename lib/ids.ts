@@ -55,7 +55,7 @@ export function idFromBytes<T extends string>(bytes: Uint8Array): T {
 export const idToBytes = (id: string): Buffer => Buffer.from(id, 'hex');
 
 export const hex = (bytes: Uint8Array): string =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('hex');
+  (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)).toString('hex');
 
 /** The id that a content has: the first 16 bytes of its SHA-256. */
 export const contentId = <T extends string>(...parts: readonly (Uint8Array | string)[]): T => {

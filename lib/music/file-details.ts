@@ -220,11 +220,22 @@ export function encodeDetails(details: FileDetails): unknown[] {
     .map((group) => (isEmpty(group) ? [] : group));
 }
 
+/** The details that tell which pictures and lyrics a song has, and whose pictures it could have. */
+export type PictureDetails = Pick<
+  FileDetails,
+  'albumArtists' | 'artistPicture' | 'artists' | 'cover' | 'lyricsFile' | 'unusedCover'
+>;
+
 /** @returns NO_DETAILS for a missing or invalid value, because a song can play without details */
-export function decodeDetails(value: unknown): FileDetails {
+export const decodeDetails = (value: unknown): FileDetails => decodeLeniently(value, decodeGroups);
+
+/** Like `decodeDetails`, in a fraction of the time. */
+export const decodePictureDetails = (value: unknown): PictureDetails => decodeLeniently(value, decodePictureGroups);
+
+function decodeLeniently<T>(value: unknown, decodeList: (groups: readonly unknown[]) => T): T | FileDetails {
   if (value === undefined) return NO_DETAILS;
   try {
-    return decodeGroups(check.list(decodeValue(check.bytes(value, { atMost: VALUE_BYTES_MAX }))));
+    return decodeList(check.list(decodeValue(check.bytes(value, { atMost: VALUE_BYTES_MAX }))));
   } catch (error) {
     if (error instanceof PeerError) return NO_DETAILS;
     throw error;
@@ -273,6 +284,18 @@ function decodeMusicBrainzIds(group: unknown[]): MusicBrainzIds {
 function decodeSortNames(group: unknown[]): FileDetails['sort'] {
   const [title = '', artist = '', album = '', albumArtist = ''] = group.map(decodeText);
   return { title, artist, album, albumArtist };
+}
+
+function decodePictureGroups([, , , , sidecars = [], artists = [], albumArtists = []]: readonly unknown[]): PictureDetails {
+  const [cover, isCoverFile, , lyricsFile, artistPicture, artistPlace, , , unusedCover] = check.list(sidecars);
+  return {
+    cover: decodeCover(cover, isCoverFile),
+    unusedCover: decodeId(unusedCover),
+    artistPicture: decodeArtistPicture(artistPicture, artistPlace),
+    lyricsFile: decodeId(lyricsFile),
+    artists: decodeTexts(check.list(artists)),
+    albumArtists: decodeTexts(check.list(albumArtists)),
+  };
 }
 
 /** The numbers of the groups are those in the table at the top of this file. */

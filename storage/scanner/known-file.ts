@@ -1,6 +1,6 @@
 // The record of one file in a music folder, and the store that keeps these records.
 import type { PayloadId, SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
+import type { DescriptionOutline, FileDescription } from '../../lib/music/song.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import type { Problem } from './folders/folder.ts';
 
@@ -48,6 +48,9 @@ export interface KnownFile {
   readonly blankFrame?: Uint8Array;
 }
 
+/** Enough of a record to see whether its file and sidecars have changed. */
+export type FileOutline = Omit<KnownFile, 'description'> & { readonly description: DescriptionOutline | null };
+
 export interface FileWrite {
   readonly path: string;
   /** Missing to delete the record. */
@@ -58,7 +61,8 @@ export interface FileWrite {
 
 /** Keeps known files across restarts. */
 export interface FileStore {
-  all(): AsyncIterable<KnownFile>;
+  /** All files, some at a time. */
+  outlines(): AsyncIterable<readonly FileOutline[]>;
   get(path: string): Promise<KnownFile | undefined>;
   getMany(paths: readonly string[]): Promise<(KnownFile | undefined)[]>;
   /** The paths that have this audio, whatever their tags. Some may be out of date. */

@@ -7,7 +7,7 @@ import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { CODE_PAGE_FILES_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { companionsOf } from '../../lib/music/sidecars.ts';
-import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { type DescriptionOutline, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal, type Original } from '../files/verify-original.ts';
 import { otherArtists } from '../library/names.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
@@ -21,7 +21,7 @@ import { formerIdsOf } from './former-ids.ts';
 import { hasGrown } from './growth.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
-import type { FileStore, KnownFile } from './known-file.ts';
+import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
 import { lostFilesOf, setAside } from './lost-songs.ts';
 import type { ScannedFile } from './scan-file.ts';
 
@@ -97,7 +97,7 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
 const identityOf = ({ inode, description }: KnownFile): string => `${inode} ${description?.details.addedMs}`;
 
 /** If an earlier release didn't record a song's sidecars, its tags are read again. That hashes no audio. */
-function companionStampOf({ companionStamp, sidecars, cue }: KnownFile, { details }: FileDescription): number {
+function companionStampOf({ companionStamp, sidecars, cue }: FileOutline, { details }: DescriptionOutline): number {
   const mayHaveSidecars = Boolean(companionStamp) || cue !== undefined || companionsOf(details).length > 0;
   if (!mayHaveSidecars) return NO_COMPANIONS;
   return sidecars && companionStamp !== undefined ? companionStamp : UNKNOWN_COMPANIONS;
@@ -151,9 +151,9 @@ export class KnownFiles {
 
   /** Loads the files from the store. @param isOver stops the loading early */
   async load(isOver: () => boolean): Promise<void> {
-    for await (const file of this.#options.store.all()) {
+    for await (const files of this.#options.store.outlines()) {
       if (isOver()) return;
-      this.#putInIndex(file);
+      for (const file of files) this.#putInIndex(file);
     }
   }
 
@@ -440,7 +440,7 @@ export class KnownFiles {
     this.#refusedPictures.delete(path);
   }
 
-  #putInIndex(file: KnownFile): void {
+  #putInIndex(file: FileOutline): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     // An unknown time makes the next look at the folder read a file again whose tags were read in an older way.
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
@@ -448,7 +448,7 @@ export class KnownFiles {
     const companionStamp = song ? companionStampOf(file, description) : undefined;
     const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
 
-    const stamps = {
+    this.index.set(path, {
       sizeBytes,
       mtimeMs,
       ctimeMs,
@@ -458,8 +458,9 @@ export class KnownFiles {
       companionStamp,
       guestStamp,
       lostFrom: file.lostFrom,
-    };
-    this.index.set(path, { ...stamps, song, sidecarPaths: Object.values(file.sidecars ?? {}).join('\0') });
+      song,
+      sidecarPaths: Object.values(file.sidecars ?? {}).join('\0'),
+    });
 
     if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);
     else this.#refusedPictures.delete(path);

@@ -4,7 +4,8 @@ import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, idToBytes, type SongId } from '../../lib/ids.ts';
 import { CUE_SHEETS_PER_FOLDER_MAX, CUE_TRACKS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { decodeHolding, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { decodeDetails, decodePictureDetails, type FileDetails, type PictureDetails } from '../../lib/music/file-details.ts';
+import { decodeHolding, decodeHoldingWith, type DescriptionWith, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import type { CueTracks } from '../scanner/cue/cue-tracks.ts';
 import type { Problem } from '../scanner/folders/folder.ts';
 import { type KnownFile, SIDECAR_KINDS, type SidecarPaths } from '../scanner/known-file.ts';
@@ -30,8 +31,11 @@ function decodeProblem(problem: unknown): Problem {
 const encodeSidecars = (paths: SidecarPaths): unknown =>
   SIDECAR_KINDS.map((kind) => (paths[kind] ? encodePath(paths[kind]) : null));
 
-const decodeSidecars = (paths: readonly unknown[]): SidecarPaths =>
-  Object.fromEntries(SIDECAR_KINDS.flatMap((kind, i) => (paths[i] ? [[kind, decodePath(paths[i])]] : [])));
+function decodeSidecars(paths: readonly unknown[]): SidecarPaths {
+  const sidecars: Record<string, string> = {};
+  for (const [i, kind] of SIDECAR_KINDS.entries()) if (paths[i]) sidecars[kind] = decodePath(paths[i]);
+  return sidecars;
+}
 
 /** A song has no problem, so its row keeps the notes on its pictures in that field. Earlier releases ignore them. */
 const encodePictureNotes = ({ guestStamp, refusedPictures = [] }: PictureNotes): unknown =>
@@ -71,7 +75,7 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
 export const encodeCue = ({ tracks, problems, sheetBytes }: CueTracks): Buffer =>
   encode([tracks.map(encodeHolding), problems.map(encodeProblem), sheetBytes ?? null]);
 
-export function decodeCue(whole: FileDescription, row: Uint8Array): CueTracks {
+export function decodeCue(whole: Pick<FileDescription, 'file' | 'song'>, row: Uint8Array): CueTracks {
   const [tracks, problems, sheetBytes] = check.list(decode(row, { bytesMax: CUE_ROW_BYTES_MAX, code: 'BAD_FILE' }), 2);
   return {
     tracks: check.list(tracks).map((value) => decodeHolding(whole, check.bytes(value, { atMost: VALUE_BYTES_MAX }))),
@@ -80,18 +84,25 @@ export function decodeCue(whole: FileDescription, row: Uint8Array): CueTracks {
   };
 }
 
-interface FileRow {
-  readonly file: KnownFile;
+interface FileRow<Details> {
+  readonly file: Omit<KnownFile, 'description'> & { readonly description: DescriptionWith<Details> | null };
   readonly hasCue: boolean;
 }
 
-export function decodeFile(path: string, row: Uint8Array): FileRow {
+export const decodeFile = (path: string, row: Uint8Array): FileRow<FileDetails> => decodeRow(decodeDetails, path, row);
+
+/** Refuses the same rows as `decodeFile`. */
+export const decodeOutline = (path: string, row: Uint8Array): FileRow<PictureDetails> =>
+  decodeRow(decodePictureDetails, path, row);
+
+function decodeRow<Details>(readDetails: (value: unknown) => Details, path: string, row: Uint8Array): FileRow<Details> {
   const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', ...later] = check.list(
     decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }),
     5,
   );
   const [sheetStamp, hasCue, isDamaged, companionStamp, audioHash] = later;
-  const description = described === null ? null : decodeDescription(described);
+  const encoded = described === null ? null : splitDescription(described);
+  const description = encoded && decodeHoldingWith(readDetails, encoded, encoded.value);
   const [blankFrame, sidecars, lostFrom] = description ? check.list(described).slice(3) : [];
   const file = {
     path,
@@ -128,11 +139,6 @@ function splitDescription(described: unknown): EncodedDescription {
     file: check.id<FileId>(file),
     value: check.bytes(value, { atMost: VALUE_BYTES_MAX }),
   };
-}
-
-function decodeDescription(described: unknown): FileDescription {
-  const encoded = splitDescription(described);
-  return decodeHolding(encoded, encoded.value);
 }
 
 /** Finds the description in a row without decoding it. @returns undefined if the file is not a song */

@@ -101,17 +101,18 @@ export class FileIndex {
       inode: stamps[at + 3]!,
       sheetStamp: Number.isNaN(stamps[at + 4]) ? undefined : stamps[at + 4],
       companionStamp: Number.isNaN(stamps[at + 6]) ? undefined : stamps[at + 6],
+      disk: this.#disks[diskAndSong >> 1]!.disk,
+      song: (diskAndSong & 1) === 1,
       ...(!Number.isNaN(stamps[at + 7]) && { guestStamp: stamps[at + 7] }),
       ...(sidecarPaths && { sidecarPaths }),
       ...(lostFrom && { lostFrom }),
-      disk: this.#disks[diskAndSong >> 1]!.disk,
-      song: (diskAndSong & 1) === 1,
     };
   }
 
-  set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, disk, song, lostFrom, ...sidecars }: Stamp): void {
+  set(path: string, stamp: Stamp): void {
+    const { sizeBytes, mtimeMs, ctimeMs, inode, disk, song, lostFrom } = stamp;
     this.lost.set(path, lostFrom);
-    const { sheetStamp = Number.NaN, companionStamp = Number.NaN, guestStamp = Number.NaN, sidecarPaths = '' } = sidecars;
+    const { sheetStamp = Number.NaN, companionStamp = Number.NaN, guestStamp = Number.NaN, sidecarPaths = '' } = stamp;
     const [folder, name] = [dirname(path), basename(path)];
     let files = this.#folders.get(folder);
     if (files === undefined) this.#folders.set(detached(folder), (files = new Map()));

@@ -15,6 +15,7 @@ const all = [
   'scale',
   'sweep',
   'music-apps',
+  'restart',
   'idle',
   'idle-abroad',
   'paces/paces',

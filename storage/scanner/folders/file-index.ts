@@ -180,6 +180,10 @@ export class FileIndex {
     return all;
   }
 
+  countIn(folder: string): number {
+    return this.#folders.get(folder)?.size ?? 0;
+  }
+
   filesIn(folder: string): string[] {
     const prefix = folder.endsWith(sep) ? folder : folder + sep;
     return Array.from(this.#folders.get(folder)?.keys() ?? [], (name) => prefix + name);

@@ -8,6 +8,7 @@ import { entriesOf } from '../../gate/entries.ts';
 import { abandon, isAway } from '../../gate/outside.ts';
 import type { FolderGates } from './folder-gates.ts';
 import { isAudioName, isMusic, type Listing, listFolder, type Place, type StatOf } from './folder.ts';
+import { type ListReply, type PackedListing, unpackListing } from './packed-listing.ts';
 
 /** Listing this many entries through the thread pool costs about as much as starting the worker. */
 export const ENTRIES_WITHOUT_WORKER = 500;
@@ -28,7 +29,9 @@ export class FolderLister {
   #entries = 0;
   #worker: Worker | undefined;
   #hasEnded = false;
-  #onReply: ((listing: Listing | undefined) => void) | undefined;
+  #onReply: ((listings: ListReply) => void) | undefined;
+  /** What `listAhead` has found, by path. */
+  readonly #ahead = new Map<string, PackedListing>();
 
   constructor(stat: StatOf, options: ListerOptions = {}) {
     this.#options = options;
@@ -37,10 +40,10 @@ export class FolderLister {
 
   /** One call at a time. @throws the operating system's error when the folder cannot be listed */
   async list(place: Place): Promise<Listing> {
-    const entries = this.#entries > ENTRIES_WITHOUT_WORKER ? undefined : await entriesOf(place.path);
+    const entries = this.isInBulk ? undefined : await entriesOf(place.path);
     this.#entries += entries?.length ?? 0;
 
-    const listing = this.#entries > ENTRIES_WITHOUT_WORKER ? await this.#ask(place).catch(() => undefined) : undefined;
+    const listing = this.isInBulk ? await this.#fromWorker(place) : undefined;
     const { gates } = this.#options;
     if (listing) {
       for (const { path, link } of listing.folders) if (link) await gates?.addLink(path);
@@ -54,6 +57,31 @@ export class FolderLister {
     return listFolder(place, all, this.#stat);
   }
 
+  /** Whether there are enough files for `listAhead` to be of use. */
+  get isInBulk(): boolean {
+    return this.#entries > ENTRIES_WITHOUT_WORKER;
+  }
+
+  /** Lists folders in one trip to the worker, for later calls of `list`. On a slow disk it only gets to the first few.
+   *  @returns the listings without their files, in the same order */
+  async listAhead(places: readonly Place[]): Promise<(Partial<Listing> | undefined)[]> {
+    const listings = await this.#ask(places).catch((): ListReply => []);
+    for (const [i, { path }] of places.entries()) if (listings[i]) this.#ahead.set(path, listings[i]);
+    return listings.map((listing) => listing?.[0]);
+  }
+
+  /** Drops what `listAhead` has found in a folder. */
+  forget(path: string): void {
+    this.#ahead.delete(path);
+  }
+
+  async #fromWorker(place: Place): Promise<Listing | undefined> {
+    if (!this.#ahead.has(place.path)) await this.listAhead([place]);
+    const listing = this.#ahead.get(place.path);
+    this.forget(place.path);
+    return listing && unpackListing(listing);
+  }
+
   close(): void {
     const ended = this.#worker && abandon(this.#worker);
     if (!ended || !this.#onReply) return;
@@ -61,16 +89,17 @@ export class FolderLister {
     void ended.then(() => (blockedWorkers -= 1));
   }
 
-  #ask(place: Place): Promise<Listing | undefined> {
+  #ask(places: readonly Place[]): Promise<ListReply> {
     return new Promise((resolve) => {
-      if (this.#hasEnded || this.#onReply || blockedWorkers > 0 || isAway(place.path)) return resolve(undefined);
+      if (this.#hasEnded || this.#onReply || blockedWorkers > 0 || places.some(({ path }) => isAway(path)))
+        return resolve([]);
 
-      (this.#worker ??= this.#start()).postMessage(place);
-      const timer = setTimeout(() => resolve(undefined), this.#options.patienceMs ?? PATIENCE_MS);
-      this.#onReply = (listing) => {
+      (this.#worker ??= this.#start()).postMessage(places);
+      const timer = setTimeout(() => resolve([]), this.#options.patienceMs ?? PATIENCE_MS);
+      this.#onReply = (listings) => {
         clearTimeout(timer);
         this.#onReply = undefined;
-        resolve(listing);
+        resolve(listings);
       };
     });
   }
@@ -78,11 +107,11 @@ export class FolderLister {
   #start(): Worker {
     const ended = (): void => {
       this.#hasEnded = true;
-      this.#onReply?.(undefined);
+      this.#onReply?.([]);
     };
 
     return new Worker(new URL('./list-worker.js', import.meta.url), { resourceLimits: { maxYoungGenerationSizeMb: 4 } })
-      .on('message', (listing: Listing | undefined) => this.#onReply?.(listing))
+      .on('message', (listings: ListReply) => this.#onReply?.(listings))
       .on('error', ended)
       .on('exit', ended);
   }

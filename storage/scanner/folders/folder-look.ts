@@ -20,6 +20,7 @@ import { ignoredReason, withoutIgnored } from './ignored.ts';
 import { isBelow, isWithin } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
 import { exclusionOf, type LeftOut, stampOf } from './left-out.ts';
+import { ListAhead, SIBLINGS_AHEAD } from './list-ahead.ts';
 import { outermostOf, PERMISSION_DENIED } from './unreadable-folders.ts';
 
 export type { Problem } from './folder.ts';
@@ -30,7 +31,7 @@ export interface LookProblem extends Problem {
 }
 
 export interface Findings {
-  /** Every file in the folders that were listed. */
+  /** The files in the folders that were listed. Where a whole folder is as it was, a few stand for all. */
   readonly present: ReadonlyMap<string, SeenFile>;
   /** New, or different from what is known. */
   readonly changed: readonly SeenFile[];
@@ -139,10 +140,14 @@ export class FolderLook {
   readonly #options: FolderLookOptions;
   readonly #folders: KnownFolders;
   readonly #lister: FolderLister;
+  readonly #ahead: ListAhead;
   readonly #isFull: boolean;
 
   readonly #files = new Map<string, SeenFile>();
+  #fileCount = 0;
   readonly #listed = new Set<string>();
+  /** Folders that hold exactly their known files. */
+  readonly #unchanged = new Set<string>();
   /** Folders that are no more there. What is below them is not named. */
   readonly #lost = new Set<string>();
   /** Files and folders that cannot be read now. What is known of them and below them stays. */
@@ -159,6 +164,8 @@ export class FolderLook {
     this.#options = options;
     this.#folders = options.folders;
     this.#lister = new FolderLister(options.stat, { gates: options.gates });
+    const watch = ({ path, identity }: Place): unknown => options.onFolder({ path, device: deviceOf(identity), isTreeTop: false, isLink: false });
+    this.#ahead = new ListAhead({ lister: this.#lister, folders: options.folders, watch });
     this.#isFull = options.asked === undefined;
   }
 
@@ -241,14 +248,14 @@ export class FolderLook {
     this.#options.closing?.throwIfAborted();
     if (isWithin(path, this.#away)) return;
     this.#listed.add(path);
-    if (isNew) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop, isLink });
+    if (this.#ahead.enter(path, { isNew })) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop, isLink });
     const contents = await this.#list(place);
     if (contents === undefined) return;
     const { isExcluded, rules, listing: sifted } = await this.#sift(path, contents);
     const hasSwitched = isExcluded !== this.#folders.isExcluded(path) || !areSameRules(rules, this.#folders.rulesIn(path));
     const listing = await this.#withWaysToNested(path, sifted);
     const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
-    const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
+    const hasOtherPictures = !this.#isFull && !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
     this.#folders.add(place, { files: listing.files, isEmpty: isEmpty(contents.listing), isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, playlists: listing.playlists, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
@@ -256,7 +263,9 @@ export class FolderLook {
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
     const below = { isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
-    for (const folder of listing.folders) {
+    const isDeep = rules.length === 0 && !this.#options.nested?.length;
+    for (const [i, folder] of listing.folders.entries()) {
+      if (this.#isFull && i % SIBLINGS_AHEAD === 0 && !isWithin(path, this.#away)) await this.#ahead.list(place, listing.folders.slice(i, i + SIBLINGS_AHEAD), { isDeep });
       if (await this.#isElsewhere(folder)) {
         if (!folder.link) this.#folders.addSecondName(folder);
         continue;
@@ -287,7 +296,7 @@ export class FolderLook {
     this.#problems.push(...problemsOf(ignoreFiles));
     const rules = ignorer ? everythingBy(ignorer) : rulesWith(ignoreFiles, inherited);
     const tops = [...roots, ...nested].filter((top) => isBelow(path, top));
-    const depth = isNamed ? 0 : Math.min(...tops.map((top) => relative(top, path).split(sep).length));
+    const depth = isNamed ? 0 : Math.min(...tops.map((top) => path.slice(top.length).split(sep).filter(Boolean).length));
     if (depth > FOLDER_DEPTH_MAX) return { isExcluded: false, rules, listing: tooDeep(path, listing, { isLast: depth >= WALK_DEPTH_MAX }) };
     const rest = withoutIgnored(path, listing, rules, held);
     const hidden = await hiddenMusicIn(path, listing.hidden, { nested, gates });
@@ -344,15 +353,39 @@ export class FolderLook {
 
   #takeIn(path: string, { files, folders, deadLinks, unreadable, leftOut }: Listing): void {
     for (const file of leftOut) if (file.kind === 'stub') this.#unreadable.add(file.path);
-    for (const file of files) {
+    const samples = this.#samplesIfUnchanged(path, files);
+    if (samples) {
+      this.#unchanged.add(path);
+      this.#fileCount += files.length - samples.length;
+    }
+    for (const file of samples ?? files) {
       if (file.isPlaceholder && this.#options.skipsPlaceholders) this.#skipPlaceholder(file);
-      else if (this.#files.size < FILES_MAX) this.#files.set(file.path, file);
+      else if (this.#fileCount++ < FILES_MAX) this.#files.set(file.path, file);
     }
     for (const problem of unreadable) this.#fail(problem);
     // A link to a folder may lead to a disk that is away, and keeps its songs. A link to one song is one song less.
     for (const problem of deadLinks) if (this.#options.index.isPopulated(problem.path)) this.#fail(problem); else this.#problems.push(problem);
     const there = new Set(folders.map((folder) => folder.path));
     for (const known of this.#folders.childrenOf(path)) if (!there.has(known)) this.#lost.add(known);
+  }
+
+  /**
+   * Spares a look from holding a whole library in memory.
+   * @returns a witness for evidence.ts, and the songs whose guests' pictures are only known at the end; undefined if
+   *   anything in the folder differs from the index
+   */
+  #samplesIfUnchanged(folder: string, files: readonly SeenFile[]): SeenFile[] | undefined {
+    const { index } = this.#options;
+    if (files.length === 0 || files.length !== index.countIn(folder) || this.#fileCount + files.length > FILES_MAX) return undefined;
+
+    const samples: SeenFile[] = [];
+    for (const file of files) {
+      const known = index.get(file.path);
+      if (!known || known.lostFrom !== undefined || known.inode !== file.inode || file.isPlaceholder) return undefined;
+      if (!isUnchanged(known, file) || hasOtherSheets(known, file) || hasOtherCompanions(known, file) || isOnNewDisk(known, file)) return undefined;
+      if (samples.length === 0 || known.guestStamp !== undefined) samples.push(file);
+    }
+    return samples;
   }
 
   /** Opening a placeholder would download it. A song that was shared before stays in the library without being read again. */
@@ -430,8 +463,8 @@ export class FolderLook {
     const { index } = this.#options;
     const gone = (this.#isFull ? index.folders() : [...new Set([...this.#listed, ...index.folders([...this.#lost])])])
       .filter((folder) => this.#isGone(folder) || (this.#listed.has(folder) && !isWithin(folder, this.#unreadable)))
-      .flatMap((folder) => index.filesIn(folder))
-      .filter((path) => !this.#files.has(path) && !this.#unreadable.has(path));
+      .filter((folder) => !this.#unchanged.has(folder))
+      .flatMap((folder) => index.filesIn(folder).filter((path) => !this.#files.has(path) && !this.#unreadable.has(path)));
     const absent = new Set(gone);
     const isOffDisk = (disk: string): boolean => this.#missing.has(disk) || this.#folders.isEmpty(disk) || !this.#folders.get(disk);
     const missingDisks = index.disks().filter((disk) => !disk.endsWith(sep) && isOffDisk(disk));

@@ -6,13 +6,17 @@ import { systemClock } from '../../../../lib/time.ts';
 import { openDatabase } from '../../../../storage/database.ts';
 import { FileStore } from '../../../../storage/file-store.ts';
 import { entriesOf } from '../../../../storage/gate/entries.ts';
+import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { ENTRIES_WITHOUT_WORKER, FolderLister } from '../../../../storage/scanner/folders/folder-lister.ts';
+import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { listFolder, type SeenFile, statOf } from '../../../../storage/scanner/folders/folder.ts';
+import { SIBLINGS_AHEAD } from '../../../../storage/scanner/folders/list-ahead.ts';
 import type { KnownFile } from '../../../../storage/scanner/known-file.ts';
 import { ScanLanes } from '../../../../storage/scanner/scan-lanes.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 async function lanesFor(count: number, { sizeBytes = 1, isDiskBound = true }) {
   const batches: number[] = [];
@@ -99,4 +103,37 @@ t.test('a large folder is listed by the worker, with the same result and the sam
   );
   t.strictSame(found, wanted);
   await t.rejects(lister.list({ ...place, path: join(path, 'gone') }), { code: 'ENOENT' });
+});
+
+t.test('folders that are listed ahead are watched first, and none that is left out is entered', async (t) => {
+  const songs = Array.from({ length: 3 * SIBLINGS_AHEAD }, (_, i) => `Artist ${i % 40}/Album ${i}/CD 1/a.mp3`);
+  const filler = Array.from({ length: ENTRIES_WITHOUT_WORKER + 1 }, (_, i) => `${i}.txt`);
+  const leftOut = ['Muted/.nomedia', 'Muted/Below/a.mp3', 'Ruled/Out/Below/a.mp3'];
+  const { root, put } = await musicFolder(t, [...songs, ...filler, ...leftOut]);
+  await put('Ruled/.ndignore', 'Out');
+
+  const watched: string[] = [];
+  const index = new FileIndex();
+  const onFolder = ({ path }: { readonly path: string }): void => {
+    watched.push(path);
+    if (path.endsWith('CD 1')) writeFileSync(join(path, 'b.mp3'), 'written just before the watch began');
+  };
+  const tree = new FolderTree({ roots: [root], index, onFolder });
+  const { changed } = await tree.look();
+  const wanted = songs.flatMap((song) => [join(root, song), join(root, song, '../b.mp3')]);
+  t.strictSame(changed.map(({ path }) => path).sort(), wanted.sort());
+  t.equal(new Set(watched).size, watched.length, 'each is watched once');
+  t.notOk(watched.some((path) => path.endsWith('Below')));
+
+  for (const file of changed) index.set(file.path, { ...file, song: true });
+  watched.length = 0;
+  await put(songs[1]!, 'changed');
+  await put('Artist 2/New/a.mp3', 'added');
+  rmSync(join(root, songs[3]!));
+  const again = await tree.look();
+  t.strictSame(
+    again.changed.map(({ path }) => path),
+    [join(root, songs[1]!), join(root, 'Artist 2/New/a.mp3')],
+  );
+  t.strictSame([again.gone, watched], [[join(root, songs[3]!)], [join(root, 'Artist 2/New')]]);
 });

@@ -4,7 +4,7 @@ import { setCommand } from '../../lib/system/command.ts';
 import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
-import { keepHeapSmall } from '../../lib/system/heap-size.ts';
+import { keepHeapSmall, limitHeapGrowth, withDefaultHeap } from '../../lib/system/heap-size.ts';
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
@@ -77,12 +77,13 @@ export async function start(folders: readonly string[], options: StartOptions, s
     log,
   };
   let peer = await Peer.start(peerOptions);
+  limitHeapGrowth();
   onStopSignal(onStopRequest);
   console.ready(peer);
   for (const what of peer.plan.warnings) log('trouble', { what });
   if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: stillLeavingText() });
   void Promise.race([pause(WARM_UP_MS), stopRequested])
-    .then(saveCode)
+    .then(() => saveCode && withDefaultHeap(saveCode))
     .finally(stopBackgroundCompilers)
     .then(() => scanned)
     .then(keepHeapSmall, keepHeapSmall);

@@ -286,7 +286,15 @@ function decodeSortNames(group: unknown[]): FileDetails['sort'] {
   return { title, artist, album, albumArtist };
 }
 
-function decodePictureGroups([, , , , sidecars = [], artists = [], albumArtists = []]: readonly unknown[]): PictureDetails {
+function decodePictureGroups([
+  ,
+  ,
+  ,
+  ,
+  sidecars = [],
+  artists = [],
+  albumArtists = [],
+]: readonly unknown[]): PictureDetails {
   const [cover, isCoverFile, , lyricsFile, artistPicture, artistPlace, , , unusedCover] = check.list(sidecars);
   return {
     cover: decodeCover(cover, isCoverFile),

@@ -1,6 +1,8 @@
 // Works out the `holding` registers that should announce the files in the file store to other computers. Nearly all of
-// them are announced already, so a description is only decoded if it differs from its register, or if its file has
-// several paths.
+// them are announced already, so only a checksum of each is held in memory, and a description is only decoded if it
+// differs from its register, or if its file has several paths.
+import { crc32 } from 'node:zlib';
+import type { FileId } from '../../lib/ids.ts';
 import { TIMES_STORED_MAX } from '../../lib/limits.ts';
 import {
   decodeHolding,
@@ -12,7 +14,7 @@ import {
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { ifReadable } from '../../storage/stores/file-rows.ts';
-import type { FileStore, StoredHolding } from '../../storage/file-store.ts';
+import type { FileStore } from '../../storage/file-store.ts';
 import { compareCompleteness } from '../../storage/library/completeness.ts';
 import type { KnownFile } from '../../storage/scanner/known-file.ts';
 
@@ -30,33 +32,85 @@ export function withTimesStored(description: FileDescription, copies: readonly K
   return timesStored > 1 ? { ...description, timesStored } : description;
 }
 
-function isFuller(holding: StoredHolding, other: Value): boolean {
-  const [a, b] = [holding.value, other].map((value) => ifReadable(() => decodeHolding(holding, value)));
-  return !b || (a !== undefined && compareCompleteness(a, b) < 0);
+interface Receiver {
+  has(key: string): boolean;
+  set(key: string, value: Value): unknown;
 }
 
-/** The stored descriptions of the files on this disk and of their cue tracks, by register. */
-export async function storedDescriptions(files: FileStore): Promise<Map<string, Value>> {
-  const values = new Map<string, Value>();
+/** Passes on the stored descriptions of the files and their cue tracks. A later one for a key replaces an earlier one. */
+async function readDescriptions(files: FileStore, values: Receiver): Promise<void> {
   const tracks = new Map<string, readonly FileDescription[]>();
-  const withSeveralPaths = new Map<string, StoredHolding>();
+  const withSeveralPaths = new Map<string, FileId>();
   for await (const holdings of files.holdings()) {
-    for (const holding of holdings) {
-      const key = holdingKey(holding.song, holding.file);
-      const other = values.get(key);
-      if (!other || isFuller(holding, other)) values.set(key, holding.value);
-      if (other) withSeveralPaths.set(key, holding);
-      if (holding.cue) tracks.set(key, fullerTracks(tracks.get(key) ?? [], holding.cue.tracks));
+    for (const { song, file, value, cue } of holdings) {
+      const key = holdingKey(song, file);
+      if (values.has(key)) withSeveralPaths.set(key, file);
+      else values.set(key, value);
+      if (cue) tracks.set(key, fullerTracks(tracks.get(key) ?? [], cue.tracks));
     }
   }
 
-  for (const [key, ids] of withSeveralPaths) {
-    const fullest = ifReadable(() => decodeHolding(ids, values.get(key) as Value));
-    if (fullest) values.set(key, encodeHolding(withTimesStored(fullest, await files.copiesOf(ids.file))));
+  for (const [key, file] of withSeveralPaths) {
+    const copies = await files.copiesOf(file);
+    const [fullest] = copies
+      .flatMap(({ description }) => (description && descriptionKey(description) === key ? description : []))
+      .sort(compareCompleteness);
+    if (fullest) values.set(key, encodeHolding(withTimesStored(fullest, copies)));
   }
 
   for (const track of [...tracks.values()].flat()) values.set(descriptionKey(track), encodeHolding(track));
-  return values;
+}
+
+/** Signed, so that V8 needs no object for it. */
+const checksumOf = (value: Value): number => crc32(value) | 0;
+
+export class StoredDescriptions {
+  readonly #files: FileStore;
+  /** By key. Null once the register is known to be right. */
+  readonly #checksums = new Map<string, number | null>();
+
+  /** It has no descriptions until `read` is called. */
+  constructor(files: FileStore) {
+    this.#files = files;
+  }
+
+  read(): Promise<void> {
+    const checksums = this.#checksums;
+    return readDescriptions(this.#files, {
+      has: (key) => checksums.has(key),
+      set: (key, value) => checksums.set(key, checksumOf(value)),
+    });
+  }
+
+  has(key: string): boolean {
+    return this.#checksums.has(key);
+  }
+
+  /** Ticks a register off if it has the stored description. @returns whether it has */
+  tickOff(key: string, value: Value): boolean {
+    const checksum = this.#checksums.get(key);
+    if (checksum === undefined || checksum !== checksumOf(value)) return false;
+    this.#checksums.set(key, null);
+    return true;
+  }
+
+  isTickedOff(key: string): boolean {
+    return this.#checksums.get(key) === null;
+  }
+
+  /** Reads the descriptions that weren't ticked off, and those with the keys in `also`. */
+  async remaining(also: readonly string[]): Promise<Map<string, Value>> {
+    const wanted = new Set(also);
+    for (const [key, checksum] of this.#checksums) if (checksum !== null) wanted.add(key);
+
+    const values = new Map<string, Value>();
+    if (wanted.size === 0) return values;
+    await readDescriptions(this.#files, {
+      has: (key) => values.has(key),
+      set: (key, value) => wanted.has(key) && values.set(key, value),
+    });
+    return values;
+  }
 }
 
 /** Checks a stored value, and encodes it as this release does. @returns null if it is missing or undecodable */

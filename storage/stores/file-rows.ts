@@ -4,8 +4,19 @@ import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, idToBytes, type SongId } from '../../lib/ids.ts';
 import { CUE_SHEETS_PER_FOLDER_MAX, CUE_TRACKS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { decodeDetails, decodePictureDetails, type FileDetails, type PictureDetails } from '../../lib/music/file-details.ts';
-import { decodeHolding, decodeHoldingWith, type DescriptionWith, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import {
+  decodeDetails,
+  decodePictureDetails,
+  type FileDetails,
+  type PictureDetails,
+} from '../../lib/music/file-details.ts';
+import {
+  decodeHolding,
+  decodeHoldingWith,
+  type DescriptionWith,
+  encodeHolding,
+  type FileDescription,
+} from '../../lib/music/song.ts';
 import type { CueTracks } from '../scanner/cue/cue-tracks.ts';
 import type { Problem } from '../scanner/folders/folder.ts';
 import { type KnownFile, SIDECAR_KINDS, type SidecarPaths } from '../scanner/known-file.ts';

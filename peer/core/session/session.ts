@@ -18,6 +18,7 @@ import { shareComputerNames } from '../../members/computer-names.ts';
 import { Suggestions } from '../../recommendations/suggestions.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
+import type { MatchStore } from '../../replication/last-match.ts';
 import type { Replica } from '../../replication/replica.ts';
 import { Merging } from './merging.ts';
 import { Streaming } from './streaming.ts';
@@ -36,7 +37,7 @@ import { openViews, type Views } from './views.ts';
 export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostics, CopyParts, LookupParts {
   readonly network: Network;
   readonly replica: Replica;
-  readonly store: Pick<OperationStore, 'kinds' | 'registers'>;
+  readonly store: Pick<OperationStore, 'kinds' | 'registers'> & MatchStore;
   readonly eventLog: EventLog;
   readonly cache: NetworkCache;
   readonly ownRegisters: OwnRegisters;

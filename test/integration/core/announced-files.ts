@@ -1,13 +1,15 @@
 // The registers that a running peer writes as files and cue sheets are added, edited, moved and deleted.
-import { copyFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import t, { type Test } from 'tap';
-import { decodeHolding, descriptionKey, parseDescriptionKey } from '../../../lib/music/song.ts';
+import { companionsOf, coverId, lyricsId } from '../../../lib/music/sidecars.ts';
+import { decodeHolding, descriptionKey, type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { EMPTY_VECTOR } from '../../../lib/protocol/vector.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
+import { shownPathsIn } from '../../fixtures/folder-registers.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
@@ -21,10 +23,9 @@ const song = (title: string, frequency: number, album = 'Harbour', sheet?: strin
     tags: { title, artist: 'Nora Feld', album, ...(sheet && { comments: [['CUESHEET', sheet]] }) },
   });
 
-/** The titles of all descriptions, sorted. Records of deleted files end in "(gone)". */
-async function announced(peer: Peer): Promise<string[]> {
+async function descriptionsOf(peer: Peer): Promise<FileDescription[]> {
   const { replica } = await peer.core.session();
-  const titles: string[] = [];
+  const descriptions: FileDescription[] = [];
   const delta = await replica.delta(replica.self, EMPTY_VECTOR);
   for await (const operations of delta.operations) {
     for (const { key, value } of operations) {
@@ -32,12 +33,18 @@ async function announced(peer: Peer): Promise<string[]> {
       if (!ids || !value) continue;
       const description = decodeHolding(ids, value);
       if (descriptionKey(description) !== key) throw new Error(`${key} holds the description of another register`);
-      titles.push(description.tags.title + (description.goneAtMs === undefined ? '' : ' (gone)'));
+      descriptions.push(description);
     }
   }
   await delta.close();
-  return titles.sort();
+  return descriptions;
 }
+
+/** The titles of all descriptions, sorted. Records of deleted files end in "(gone)". */
+const announced = async (peer: Peer): Promise<string[]> =>
+  (await descriptionsOf(peer))
+    .map(({ tags, goneAtMs }) => tags.title + (goneAtMs === undefined ? '' : ' (gone)'))
+    .sort();
 
 async function machine(t: Test, files: Record<string, Buffer | string>) {
   const place = await home(t);
@@ -102,16 +109,18 @@ for (const when of ['while the peer runs', 'while the peer is off']) {
 
   t.test(`deleting a file or replacing its audio ${when} leaves a record until it returns`, async (t) => {
     const files = { 'a/1.flac': song('One', 200), 'a/2.flac': song('Two', 210), 'b/Image.flac': song('Whole', 220) };
-    const it = await machine(t, { ...files, 'b/Image.cue': cueSheet('Image.wav', ['A', 'B']) });
+    // Without a file that stays, the disk may have been replaced, and the songs would only be lost.
+    const others = { 'b/Image.cue': cueSheet('Image.wav', ['A', 'B']), 'c/3.flac': song('Stays', 240) };
+    const it = await machine(t, { ...files, ...others });
     await changing(it)(() => {
       it.remove('a/1.flac');
       it.write('a/2.flac', song('Two again', 230));
       it.remove('b/Image.flac');
     });
-    await it.expect('A (gone)', 'B (gone)', 'One (gone)', 'Two (gone)', 'Two again', 'Whole (gone)');
+    await it.expect('A (gone)', 'B (gone)', 'One (gone)', 'Stays', 'Two (gone)', 'Two again', 'Whole (gone)');
     t.same(await it.problems(), ['Image.cue is a cue sheet without a supported audio file in its folder']);
     await changing(it)(() => Object.entries(files).forEach(([name, bytes]) => it.write(name, bytes)));
-    await it.expect('A', 'B', 'One', 'Two', 'Two again (gone)', 'Whole');
+    await it.expect('A', 'B', 'One', 'Stays', 'Two', 'Two again (gone)', 'Whole');
   });
 
   t.test(`retagging and moving ${when} leave no record`, async (t) => {
@@ -156,4 +165,59 @@ t.test('the songs of a music folder that is no longer shared leave records', asy
   const it = await machine(t, { 'a/1.flac': song('One', 200), 'b/2.flac': song('Two', 210) });
   await it.whileOff(() => undefined, { folders: [it.path('b')] });
   await it.expect('One (gone)', 'Two');
+});
+
+t.test('after a restart that found nothing new, the next one notices every kind of change', async (t) => {
+  const titles = ['Added', 'Changed', 'Damaged', 'Removed'];
+  const it = await machine(t, {
+    ...Object.fromEntries(titles.slice(1).map((title, i) => [`songs/${title}.flac`, song(title, 200 + i)])),
+    ...Object.fromEntries(titles.map((title, i) => [`${title}/1.flac`, song(`Sidecars ${title}`, 300 + i)])),
+    ...Object.fromEntries(
+      titles.slice(1).flatMap((title) => [
+        [`${title}/cover.jpg`, 'picture'],
+        [`${title}/1.lrc`, 'words'],
+        [`${title}/1.cue`, cueSheet('1.flac', [`${title} A`, `${title} B`])],
+      ]),
+    ),
+  });
+  const shown = async (): Promise<string[]> =>
+    (await shownPathsIn((await it.peer().core.session()).store)).filter((path) => path.startsWith('songs/'));
+  await it.peer().core.marks.setShown(it.path(''), true);
+  await it.whileOff(() => undefined);
+  t.same(await shown(), ['songs/Changed.flac', 'songs/Damaged.flac', 'songs/Removed.flac']);
+
+  await it.whileOff(() => {
+    it.write('songs/Added.flac', song('Added', 210));
+    it.write('songs/Changed.flac', song('Changed 2', 200));
+    truncateSync(it.path('songs/Damaged.flac'), 20);
+    it.remove('songs/Removed.flac');
+
+    for (const title of ['Added', 'Changed']) {
+      it.write(`${title}/cover.jpg`, 'new picture');
+      it.write(`${title}/1.lrc`, 'new words');
+      it.write(`${title}/1.cue`, cueSheet('1.flac', [`${title} C`, `${title} D`]));
+    }
+    for (const name of ['cover.jpg', '1.lrc', '1.cue']) {
+      truncateSync(it.path(`Damaged/${name}`), 0);
+      it.remove(`Removed/${name}`);
+    }
+  });
+
+  const isNew = [coverId(Buffer.from('new picture')), lyricsId(Buffer.from('new words'))];
+  const sidecars = async (): Promise<unknown[]> => {
+    const all = await descriptionsOf(it.peer());
+    return titles.map((title) => {
+      const { details } = all.find(({ tags }) => tags.title === `Sidecars ${title}`) as FileDescription;
+      return companionsOf(details);
+    });
+  };
+  await until('the sidecars are read', SOON_MS, sidecars, (now) => isDeepStrictEqual(now, [isNew, isNew, [], []]));
+  await it.expect(
+    ...['Added', 'Added C', 'Added D', 'Changed 2', 'Changed C', 'Changed D'],
+    ...['Damaged', 'Damaged A (gone)', 'Damaged B (gone)', 'Removed (gone)', 'Removed A (gone)', 'Removed B (gone)'],
+    ...titles.map((title) => `Sidecars ${title}`),
+  );
+  t.match((await it.peer().core.status()).verification?.damagedSongs, [{ title: 'Damaged' }]);
+  const paths = ['songs/Added.flac', 'songs/Changed.flac', 'songs/Damaged.flac'];
+  await until('the shown folder follows', SOON_MS, shown, (now) => isDeepStrictEqual(now, paths));
 });

@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import t, { type Test } from 'tap';
 import { Shutdown } from '../../../lib/async/shutdown.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { SHOWN_FOLDER_KEY } from '../../../lib/protocol/folder-registers.ts';
 import { pathFromBytes } from '../../../lib/system/path-bytes.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { FolderAnnouncer } from '../../../peer/core/this-computer/marks/announcer.ts';
@@ -52,7 +53,7 @@ async function announcing(t: Test, chosen: Partial<Marks>) {
     );
   const remove = (path: string) => counting(() => files.write([{ path: at(path) }]));
   const mark = (changed: Partial<Marks>) => counting(() => ((marks = { ...marks, ...changed }), announcer.update()));
-  return { store, put, remove, mark };
+  return { database, store, replica, files, put, remove, mark };
 }
 
 t.test('only songs below a shown music folder are announced, by their displayed names', async (t) => {
@@ -116,4 +117,30 @@ t.test('folders stay shown only in the house that they were shown to', async (t)
   t.notOk(stays({ ids: 'a,b' }), 'it was merged with another');
   t.notOk(stays({ ids: '' }), 'the database is new');
   t.notOk(stays({ forgottenAt: 6 }), 'the computer was forgotten');
+});
+
+t.test('everything is compared again only if files, marks or registers have changed since they matched', async (t) => {
+  const { database, store, replica, files, put, mark } = await announcing(t, { shown: [ROOT] });
+  const songsIn = t.capture(files, 'songsIn', files.songsIn);
+  const readsFiles = async (): Promise<boolean> => {
+    songsIn();
+    await mark({});
+    return songsIn().length > 0;
+  };
+  await put(['a.mp3']);
+  t.same([await readsFiles(), await readsFiles()], [true, false]);
+
+  // Another store stands for a run that ended before it had announced the file.
+  const path = at('b.mp3');
+  await new FileStore(database).write([{ path, file: { ...FILE, path, description: describeFile() } }]);
+  t.same([await readsFiles(), await readsFiles(), await readsFiles()], [true, true, false]);
+  t.strictSame(await shownPathsIn(store), ['a.mp3', 'b.mp3']);
+
+  for await (const operations of store.registers(SHOWN_FOLDER_KEY.prefix({})))
+    await replica.write(operations.map(({ key }) => ({ key, value: null })));
+  t.same([await readsFiles(), await readsFiles(), await readsFiles()], [true, true, false]);
+  t.strictSame(await shownPathsIn(store), ['a.mp3', 'b.mp3']);
+
+  await mark({ shown: [] });
+  t.strictSame(await shownPathsIn(store), []);
 });

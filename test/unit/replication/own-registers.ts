@@ -425,3 +425,33 @@ t.test('a file that went unannounced leaves no deletion record while a backup is
   await ownRegisters.reconcile();
   t.hasStrict(await says(), { [keyOf(file)]: 'deleted', [goneKeyOf(file)]: undefined });
 });
+
+t.test('a start compares the files again only if they or their registers have changed since they matched', async (t) => {
+  const { files, replica, store, start, put, says } = await machine(t);
+  const [first, second] = [describeFile({ title: 'first' }), describeFile({ title: 'second' })];
+  const readsFiles = async (): Promise<boolean> => {
+    let hasRead = false;
+    files.meanwhile = async () => void (hasRead = true);
+    await start().reconcile();
+    return hasRead;
+  };
+  const threeStarts = async (): Promise<boolean[]> => [await readsFiles(), await readsFiles(), await readsFiles()];
+  const CORRECTS_THEN_MATCHES = [true, true, false];
+
+  await put('/music/first', first);
+  t.same(await threeStarts(), CORRECTS_THEN_MATCHES);
+  await replica.write([{ key: 'holding/other', value: Buffer.of(1) }]);
+  t.notOk(await readsFiles(), 'other registers do not count');
+
+  await put('/music/second', second);
+  t.same(await threeStarts(), CORRECTS_THEN_MATCHES, 'a file that was stored but not announced');
+  await replica.write([{ key: keyOf(first), value: null }]);
+  t.same(await threeStarts(), CORRECTS_THEN_MATCHES, 'a register that was withdrawn');
+  await files.write([{ path: '/music/second' }]);
+  t.same(await threeStarts(), CORRECTS_THEN_MATCHES, 'a file that was forgotten');
+  t.hasStrict(await says(), { [keyOf(first)]: 'first', [keyOf(second)]: 'deleted' });
+
+  store.storedVectors = async () => new Map();
+  store.registersBeyond = async function* () {};
+  t.ok(await readsFiles(), 'a log that has lost operations');
+});

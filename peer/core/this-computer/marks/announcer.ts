@@ -11,11 +11,13 @@ import type { Operation, Value } from '../../../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../../../lib/time.ts';
 import type { FileStore, SongFile } from '../../../../storage/file-store.ts';
 import { isBelow } from '../../../../storage/scanner/folders/is-below.ts';
+import { lastMatchOf } from '../../../replication/last-match.ts';
 import type { Change } from '../../../replication/transaction.ts';
 import type { Session } from '../../session/session.ts';
 import { isAtOrBelow, type Marks, prefixesOf, registersOf } from './directory-registers.ts';
 
 const PREFIXES = [SHOWN_FOLDER_KEY.prefix({}), LIBRARY_FILES_KEY.prefix({})];
+const isMarkRegister = (key: string): boolean => PREFIXES.some((prefix) => key.startsWith(prefix));
 /** An album that is being copied in is announced in a few writes, rather than in one for each file. */
 const DELAY_MS: Millis = 250;
 const RETRY_MS: Millis = 30_000;
@@ -24,7 +26,7 @@ const CHANGES_MAX = 64;
 
 export interface AnnouncerOptions {
   readonly session: Pick<Session, 'replica' | 'store' | 'tasks' | 'trouble'>;
-  readonly files: Pick<FileStore, 'songsIn'>;
+  readonly files: Pick<FileStore, 'revision' | 'songsIn'>;
   readonly clock: Pick<Clock, 'now'>;
   readonly marks: () => Promise<Marks>;
 }
@@ -82,7 +84,7 @@ export class FolderAnnouncer {
   #isSurprise({ origin, key, epoch }: Operation): boolean {
     const { self, head } = this.#options.session.replica;
     if (origin !== self) return key.startsWith('forget/') && key === forgetKey(self);
-    return epoch !== head?.epoch && PREFIXES.some((prefix) => key.startsWith(prefix));
+    return epoch !== head?.epoch && isMarkRegister(key);
   }
 
   #compareAll(): Promise<void> {
@@ -135,6 +137,24 @@ export class FolderAnnouncer {
   }
 
   async *#allChanges(marks: Marks): AsyncGenerator<Change | undefined> {
+    const { session, files } = this.#options;
+    const lastMatch = await lastMatchOf({
+      store: session.store,
+      self: session.replica.self,
+      name: 'own-folders',
+      input: `${await files.revision()} ${JSON.stringify(marks)}`,
+      isCompared: isMarkRegister,
+    });
+
+    let isMatch = true;
+    for await (const change of lastMatch.stands ? [] : this.#changesEverywhere(marks)) {
+      isMatch &&= !change;
+      yield change;
+    }
+    if (isMatch) await lastMatch.confirm();
+  }
+
+  async *#changesEverywhere(marks: Marks): AsyncGenerator<Change | undefined> {
     const announced = await this.#announced(PREFIXES);
     const folders = [...new Set(markedFolders(marks))];
     for (const folder of folders.filter((inner) => !folders.some((outer) => isBelow(inner, outer)))) {

@@ -24,7 +24,7 @@ const NAMES_RETRY_MS: Millis = 30_000;
 
 export interface FolderMarksOptions {
   readonly settings: Pick<Settings, 'areOneHouse' | 'marks' | 'saveMarks' | 'token'>;
-  readonly files: Pick<FileStore, 'onChange' | 'songsIn'>;
+  readonly files: Pick<FileStore, 'onChange' | 'revision' | 'songsIn'>;
   readonly musicFolders: () => Promise<readonly { readonly path: string; readonly realPath: string }[]>;
   readonly session: () => Promise<Session>;
   readonly clock: Clock;

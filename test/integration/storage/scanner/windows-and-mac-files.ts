@@ -51,8 +51,9 @@ async function scan(t: Test, folder: string, options: Partial<ScannerOptions>) {
   await scanner.start();
   const songs = async () => {
     const paths: string[] = [];
-    for await (const { path, description } of files.all())
-      if (description) paths.push(relative(folder, path).replaceAll('\\', '/'));
+    for await (const some of files.outlines())
+      for (const { path, description } of some)
+        if (description) paths.push(relative(folder, path).replaceAll('\\', '/'));
     return paths.sort().join(' ');
   };
   return { scanner, troubles, songs };

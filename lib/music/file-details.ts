@@ -286,15 +286,8 @@ function decodeSortNames(group: unknown[]): FileDetails['sort'] {
   return { title, artist, album, albumArtist };
 }
 
-function decodePictureGroups([
-  ,
-  ,
-  ,
-  ,
-  sidecars = [],
-  artists = [],
-  albumArtists = [],
-]: readonly unknown[]): PictureDetails {
+function decodePictureGroups(groups: readonly unknown[]): PictureDetails {
+  const [sidecars = [], artists = [], albumArtists = []] = groups.slice(4);
   const [cover, isCoverFile, , lyricsFile, artistPicture, artistPlace, , , unusedCover] = check.list(sidecars);
   return {
     cover: decodeCover(cover, isCoverFile),

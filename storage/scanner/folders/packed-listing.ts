@@ -22,6 +22,7 @@ const EMPTY: Listing = {
   folders: [],
   artistFiles: [],
   unscanned: [],
+  playlists: [],
   loneSheets: [],
   deadLinks: [],
   unreadable: [],

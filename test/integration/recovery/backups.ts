@@ -213,6 +213,7 @@ t.test(
       'bookmark',
       'edit',
       'end',
+      'formerId',
       'hidden',
       'like',
       'play',

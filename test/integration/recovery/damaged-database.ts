@@ -227,7 +227,7 @@ t.test('damage that is found after the start is reported, and no good backup is 
   const clock = { ...systemClock, wall: () => systemClock.wall() + 2 * DAY_MS };
   const attic = await computer(t, 'attic', folders, { clock });
   const advice = () => attic.events.find(({ what }) => String(what).startsWith('the database is damaged'))?.['what'];
-  t.match((await until('the damage is logged', SOON_MS, advice, Boolean)).value, 'restore --database');
+  t.match(String((await until('the damage is logged', SOON_MS, advice, Boolean)).value), 'restore --database');
   t.strictSame(await databaseOf(attic), { damaged: true, lossNoticedAtMs: null, backup: backup.name });
   t.match(await statusOn(attic), /database is damaged.*restore --database/);
 

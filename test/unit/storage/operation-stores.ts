@@ -177,7 +177,7 @@ t.test('a copy in memory and what it was made of go their own ways', async (t) =
   t.same(copy.load().vectors, new Map([[A, new Map([[FIRST, 1]])]]));
 });
 
-t.test("registersOf returns one origin's winners under the prefixes, and reads nobody else's", async (t) => {
+t.test("registersOf returns one origin's winners under the prefixes, and decodes nobody else's", async (t) => {
   const database = await openDatabase(t.testdir());
   const store = new OperationStore(database, 'home');
   await store.load();
@@ -186,6 +186,11 @@ t.test("registersOf returns one origin's winners under the prefixes, and reads n
   await store.commit(batch({ puts: [...own, foreign] }));
   await store.commit(batch({ puts: [deleted], superseded: own.slice(0, 1) }));
   await operationSections(database, 'home', 0).registers.put(registerRow(foreign), Buffer.from('unreadable'));
-  same(t, await all(store.registersOf(A, ['a/', 'b\0'])), [own[1], own[2], deleted]);
+  const found = async () => (await all(store.registersOf(A, ['a/', 'b\0']))).sort((a, b) => a.key.localeCompare(b.key));
+  same(t, await found(), [deleted, own[1], own[2]]);
+
+  // An origin that wrote little is read through its log.
+  await store.commit(batch({ heads: [{ origin: B, epoch: FIRST, head: 100 }] }));
+  same(t, await found(), [deleted, own[1], own[2]]);
   await database.close();
 });

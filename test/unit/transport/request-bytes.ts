@@ -97,7 +97,12 @@ t.test('follow-playlist sends the hashes of either a path or a copy', async (t) 
     ['follow-playlist', ['Anna', 'anna', null, true, pathHash('a.m3u'), null], null],
     ['follow-playlist', ['Anna', 'anna', 'Mix', false, null, ['n', 'c']], null],
   ]);
-  const files = new FollowedFiles({ ...options, roots: async () => [], folders: () => [] } as never);
+  const here = {
+    music: { files: { onChange: ignore } },
+    playlistPaths: async () => ({ paths: [] }),
+    folders: () => [],
+  };
+  const files = new FollowedFiles({ ...options, ...here } as never);
   const who = { name: 'Anna', profile: 'anna' };
   await files.follow({ path: 'a.m3u' }, { who, isPrivate: true } as never);
   await files.follow({ copy: { name: 'n', content: 'c' } }, { who, name: 'Mix', isPrivate: false } as never);

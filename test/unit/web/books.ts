@@ -76,7 +76,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}, 
     }
     if (path === '/api/bookmarks') {
       const stores = { people: await withPeople((people) => people), library: await house.library() };
-      return Response.json(bookmarksJson(anna.profile, stores));
+      return Response.json(await bookmarksJson(anna.profile, stores));
     }
     if (method === 'POST' && path.startsWith('/api/queues/')) {
       if (!(network.dropsRenewals && body.ifBeganAtMs)) await change(body);

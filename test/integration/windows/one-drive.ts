@@ -13,7 +13,7 @@ import { browse } from '../../../peer/core/this-computer/folder-browser.ts';
 import { registerPage } from '../../../peer/http/server/page.ts';
 import { FollowableFiles } from '../../../peer/features/imports/following/files.ts';
 import { pathsIn } from '../../../peer/recovery/disk/backup-paths.ts';
-import type { Listing } from '../../../storage/scanner/folders/folder.ts';
+import { unpackListing } from '../../../storage/scanner/folders/packed-listing.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
@@ -119,8 +119,9 @@ t.test("the scanner's worker tells folders from links", async (t) => {
   });`;
   const worker = new Worker(code, { eval: true });
   t.teardown(() => worker.terminate());
-  worker.postMessage({ path, identity: '', disk: '' });
-  const [{ folders }] = (await once(worker, 'message')) as [Listing];
+  worker.postMessage([{ path, identity: '', disk: '' }]);
+  const [[listing]] = await once(worker, 'message');
+  const { folders } = unpackListing(listing);
   t.strictSame(
     folders.map(({ link }) => link),
     [false, true],

@@ -1,4 +1,5 @@
 // Renders systemd units: one for a user's own service manager, one for the system's, and the template that packages ship.
+import { ALLOCATOR_SETTINGS } from '../allocator.ts';
 import { dataMarker, dataNote, type Job, needsAddress } from './job.ts';
 
 const SUPERVISION = [
@@ -17,7 +18,9 @@ const SUPERVISION = [
 
 const ALLOCATOR = [
   '# These make the C library return freed memory to the system.',
-  'Environment=MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=131072',
+  `Environment=${Object.entries(ALLOCATOR_SETTINGS)
+    .map((setting) => setting.join('='))
+    .join(' ')}`,
 ];
 
 interface Sections {

@@ -1,0 +1,22 @@
+// Makes Linux's C library return freed memory to the system. It would otherwise keep about a quarter of a large library's
+// memory after a start. It only reads its settings from the environment, when a process begins.
+
+export const ALLOCATOR_SETTINGS = { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072' } as const;
+
+/** Marks the second run. A variable couldn't, because the C library removes these if Node has been given capabilities. */
+const RESTARTED_AS = 'spotify-peer';
+
+type Program = Pick<NodeJS.Process, 'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'platform'> & {
+  /** Node has this from 22.15. */
+  readonly execve?: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => void;
+};
+
+/** Runs the same command again in this process, with the settings, and then doesn't return. A service has them already. */
+export function restartWithAllocatorSettings(program: Program = process): void {
+  const { argv, argv0, channel, env, execArgv, execPath, platform } = program;
+  const hasSettings = argv0 === RESTARTED_AS || env['MALLOC_ARENA_MAX'] !== undefined;
+  // A channel to the parent process would be closed.
+  if (platform !== 'linux' || hasSettings || channel) return;
+
+  program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });
+}

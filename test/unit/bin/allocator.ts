@@ -1,0 +1,36 @@
+// `start` runs itself again with the C library's settings, at most once.
+import t from 'tap';
+import { ALLOCATOR_SETTINGS, restartWithAllocatorSettings } from '../../../bin/allocator.ts';
+
+function restartOf(changes: object): unknown {
+  let restart;
+  restartWithAllocatorSettings({
+    argv: ['/bin/node', 'peer.js', 'start', 'My Music'],
+    argv0: 'node',
+    env: { HOME: '/home' },
+    execArgv: ['--trace-gc'],
+    execPath: '/bin/node',
+    platform: 'linux',
+    execve: (...call) => void (restart = call),
+    ...changes,
+  });
+  return restart;
+}
+
+t.test('the command keeps its arguments and environment', async (t) => {
+  t.same(restartOf({}), [
+    '/bin/node',
+    ['spotify-peer', '--trace-gc', 'peer.js', 'start', 'My Music'],
+    { HOME: '/home', ...ALLOCATOR_SETTINGS },
+  ]);
+});
+
+t.test('it is not run again if that would gain nothing, lose its parent, or never end', async (t) => {
+  const cases = [
+    { platform: 'darwin' },
+    { env: { MALLOC_ARENA_MAX: '2' } },
+    { channel: {} },
+    { argv0: 'spotify-peer' },
+  ];
+  for (const changes of cases) t.equal(restartOf(changes), undefined, JSON.stringify(changes));
+});

@@ -189,6 +189,12 @@ class Plays {
     return ranking.best().map(({ thing: song }) => ({ song, ...countOf(history.get(song) as Times) }));
   }
 
+  totalOf(profile: Profile): number {
+    let total = 0;
+    this.#timesBy(profile).forEach((times) => (total += times.length));
+    return total;
+  }
+
   /** How often a person played a song. Undefined for never.
    *  @param storedIds those of the song, if the caller has already looked them up */
   countOf(profile: Profile, song: SongId, storedIds?: readonly SongId[]): Count | undefined {

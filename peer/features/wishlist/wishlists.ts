@@ -1,6 +1,7 @@
 // Computes a person's wishlist, the music that they know but the library lacks. It draws on the records of their
 // imports, their imported likes of missing songs (late likes) and their playlists.
 import { LRUCache } from 'lru-cache';
+import { inTurns, visiting } from '../../../lib/async/in-turns.ts';
 import type { WishlistJson } from '../../../lib/api/wishlist.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { contentId } from '../../../lib/ids.ts';
@@ -48,8 +49,16 @@ function sizeOf({ ranking }: Pick<Cached, 'ranking'>): number {
 export async function missingItems(people: People, profile: Profile): Promise<CalledSong[]> {
   const own = people.playlists.all(profile);
   const contents = await people.playlists.contents(own);
-  const items = own.flatMap(({ id }) => [...contents.items(id)]);
-  return items.flatMap((item) => (people.recordings().playable(item.track) ? [] : (calledSongOf(item) ?? [])));
+  const missing: CalledSong[] = [];
+  await inTurns(
+    visiting(own, 1, ({ id }) => {
+      for (const item of contents.items(id)) {
+        const called = calledSongOf(item);
+        if (called && !people.recordings().playable(item.track)) missing.push(called);
+      }
+    }),
+  );
+  return missing;
 }
 
 export async function readMissingMusic(

@@ -17,6 +17,7 @@ export class FolderView {
   readonly scope: LibraryScope | undefined;
   readonly #directories: Directories;
   readonly #totals = new Map<Directory, number>();
+  #allDirectories: readonly Directory[] | undefined;
   #isCovered: ((track: LibrarySong) => boolean) | undefined;
   #artistsOutside: ReadonlySet<string> | undefined;
 
@@ -29,6 +30,11 @@ export class FolderView {
 
   get top(): Directory {
     return this.#directories.top;
+  }
+
+  /** Each directory before those below it, including those that the view leaves out. */
+  get allDirectories(): readonly Directory[] {
+    return (this.#allDirectories ??= this.top.withAllBelow());
   }
 
   get isEmpty(): boolean {

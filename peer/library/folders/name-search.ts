@@ -22,12 +22,17 @@ const NO_WORDS: NameWords = { own: '', tags: '' };
 
 const wantedIn = (query: string): Wanted => wantedWords(query).map((spellings) => spellings.map((word) => ` ${word}`));
 
+function hasWord(text: string, spellings: readonly string[]): boolean {
+  for (const word of spellings) if (text.includes(word)) return true;
+  return false;
+}
+
 /** Whether the first text has at least one of the words, and the second has any that it lacks. */
 function hasWords(own: string, others: () => string, wanted: Wanted): boolean {
-  const lacking = wanted.filter((spellings) => !spellings.some((word) => own.includes(word)));
-  if (lacking.length === wanted.length) return false;
+  if (!wanted.some((spellings) => hasWord(own, spellings))) return false;
+  const lacking = wanted.filter((spellings) => !hasWord(own, spellings));
   const rest = lacking.length > 0 ? others() : '';
-  return lacking.every((spellings) => spellings.some((word) => rest.includes(word)));
+  return lacking.every((spellings) => hasWord(rest, spellings));
 }
 
 /** The best matches by name come first. They are followed by folders that have some of the words in their parents. */
@@ -36,7 +41,7 @@ export function* findFolders(view: FolderView, query: string): Steps<Directory[]
   const wordsAbove = ({ path }: Directory): string => path.map(({ words }) => words).join('');
 
   const found: Directory[] = [];
-  for (const [i, directory] of view.top.withAllBelow().entries()) {
+  for (const [i, directory] of view.allDirectories.entries()) {
     if (hasWords(directory.words, () => wordsAbove(directory), wanted) && view.totalOf(directory) > 0)
       found.push(directory);
     if ((i + 1) % FOLDERS_PER_STEP === 0) yield;
@@ -87,7 +92,7 @@ export async function findByFileName(
   const isWanted = (row: number): boolean => view.covers(row) && !isFoundAlready(library.glanceAtRow(row));
 
   const candidates: Piece[] = [];
-  for (const { pieces = [] } of view.top.withAllBelow())
+  for (const { pieces = [] } of view.allDirectories)
     for (const piece of pieces)
       if (piece.words !== NO_WORDS && (!piece.words || matches(piece.words))) candidates.push(piece);
 

@@ -37,27 +37,31 @@ interface Sources extends Listening {
 /** Rules test few facts of each song in the library, so each is only looked up when it is read. */
 class SongFacts implements Facts {
   readonly file: LibrarySong;
-  readonly sharedRecording: SongId | undefined;
   readonly #sources: Sources;
   #id: SongId | undefined;
-  /** Undefined for a song that stands alone. */
-  readonly #linkedRecording: SongId | undefined;
+  #standsAlone: boolean | undefined;
+  #linkedRecording: SongId | undefined;
 
   constructor(song: LibrarySong, sources: Sources) {
     this.file = song;
     this.#sources = sources;
-    const { recordings } = sources.library;
-    if (recordings.standsAlone(song)) return;
-    this.#linkedRecording = recordings.idOf(this.id);
-    this.sharedRecording = recordings.tracksOf(this.id).length > 1 ? this.#linkedRecording : undefined;
   }
 
   get id(): SongId {
     return (this.#id ??= this.file.id);
   }
 
+  get #isAlone(): boolean {
+    return (this.#standsAlone ??= this.#sources.library.recordings.standsAlone(this.file));
+  }
+
   get #recording(): SongId {
-    return this.#linkedRecording ?? this.id;
+    return this.#isAlone ? this.id : (this.#linkedRecording ??= this.#sources.library.recordings.idOf(this.id));
+  }
+
+  get sharedRecording(): SongId | undefined {
+    const isShared = !this.#isAlone && this.#sources.library.recordings.tracksOf(this.id).length > 1;
+    return isShared ? this.#recording : undefined;
   }
 
   get files(): number {

@@ -6,6 +6,9 @@ export const ALLOCATOR_SETTINGS = { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD
 /** Marks the second run. A variable couldn't, because the C library removes these if Node has been given capabilities. */
 const RESTARTED_AS = 'spotify-peer';
 
+/** As in `--network-key <(pass show house)`, which the shell turns into such a path. */
+const DESCRIPTOR_PATH = /\/(dev|proc\/\w+)\/fd\/\d/;
+
 type Program = Pick<NodeJS.Process, 'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'platform'> & {
   /** Node has this from 22.15. */
   readonly execve?: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => void;
@@ -15,8 +18,9 @@ type Program = Pick<NodeJS.Process, 'argv' | 'argv0' | 'channel' | 'env' | 'exec
 export function restartWithAllocatorSettings(program: Program = process): void {
   const { argv, argv0, channel, env, execArgv, execPath, platform } = program;
   const hasSettings = argv0 === RESTARTED_AS || env['MALLOC_ARENA_MAX'] !== undefined;
-  // A channel to the parent process would be closed.
-  if (platform !== 'linux' || hasSettings || channel) return;
+  // Node would close a channel to the parent process, and the other descriptors that it has inherited.
+  const needsDescriptor = channel !== undefined || argv.some((argument) => DESCRIPTOR_PATH.test(argument));
+  if (platform !== 'linux' || hasSettings || needsDescriptor) return;
 
   program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });
 }

@@ -25,11 +25,13 @@ t.test('the command keeps its arguments and environment', async (t) => {
   ]);
 });
 
-t.test('it is not run again if that would gain nothing, lose its parent, or never end', async (t) => {
+t.test('it is not run again if that would gain nothing, lose its parent or its join code, or never end', async (t) => {
   const cases = [
     { platform: 'darwin' },
     { env: { MALLOC_ARENA_MAX: '2' } },
     { channel: {} },
+    { argv: ['/bin/node', 'peer.js', 'start', '--network-key', '/proc/self/fd/11'] },
+    { argv: ['/bin/node', 'peer.js', 'start', '--network-key=/dev/fd/3'] },
     { argv0: 'spotify-peer' },
   ];
   for (const changes of cases) t.equal(restartOf(changes), undefined, JSON.stringify(changes));

@@ -1,5 +1,6 @@
 // This computer's marks: which of its music folders are shown, and which folders inside them are libraries.
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { FolderJson } from '../../../../lib/api/computer.ts';
 import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
 import type { Task } from '../../../../lib/async/task.ts';
@@ -21,6 +22,9 @@ import { isAtOrBelow, type Marks, nearest } from './directory-registers.ts';
 
 const NAMES_DELAY_MS: Millis = 1_000;
 const NAMES_RETRY_MS: Millis = 30_000;
+/** How long a computer that is leaving waits for its house to learn that its folders are hidden. */
+const TELLING_MS: Millis = 10_000;
+const POLL_MS: Millis = 50;
 
 export interface FolderMarksOptions {
   readonly settings: Pick<Settings, 'areOneHouse' | 'marks' | 'saveMarks' | 'token'>;
@@ -113,7 +117,17 @@ export class FolderMarks {
 
   /** Hides all folders ahead of a change of house, while the house that saw their names can still be told. */
   async hideAll(): Promise<void> {
-    if (this.#options.settings.marks.shown?.length) await this.#change(() => ({ shown: [] }));
+    if (!this.#options.settings.marks.shown?.length) return;
+    await this.#change(() => ({ shown: [] }));
+
+    // One computer is enough, because it tells the others.
+    const { members, replica } = await this.#options.session();
+    const isWaiting = (): boolean => {
+      const online = [...members.online()];
+      return online.length > 0 && !online.some((peer) => replica.isInSync(peer));
+    };
+    members.wake('edit');
+    for (let waitedMs = 0; waitedMs < TELLING_MS && isWaiting(); waitedMs += POLL_MS) await sleep(POLL_MS);
   }
 
   /** Call this when a music folder has been added or removed. The announcer logs a failure, and tries again. */

@@ -33,8 +33,15 @@ export function correctionWithInherited(
   const shared = newestOf([song, ...twins]);
   // These two fields record that a person has split or merged songs or albums by hand (manual-grouping.ts). A split
   // tells twins apart, so unlike a corrected tag it must not reach them all.
-  const isGroupedByHand = shared?.recording || shared?.edition;
-  return isGroupedByHand ? { ...shared, ...groupingOf(song, twins, newestOf) } : shared;
+  if (!shared?.recording && !shared?.edition) return shared;
+
+  // Twins that were split are on different albums, which must not inherit each other's likes through former ids.
+  const nearby = newestOf([song, ...twins.filter((twin) => folderOf(twin) === folderOf(song))]);
+  const formerIds = [
+    ...(shared.formerIds ?? []).filter(({ role }) => role !== 'album'),
+    ...(nearby?.formerIds ?? []).filter(({ role }) => role === 'album'),
+  ];
+  return { ...shared, ...groupingOf(song, twins, newestOf), formerIds };
 }
 
 /** Finds the heirs of these entries. Call it before and after changing them, and pass both to `changedHeirs`. */

@@ -1,8 +1,6 @@
 # An image for a NAS or home server. compose.yaml shows how to run it.
 
-# Node 24 isn't built for 32-bit Arm, which is the platform that has a variant (v7).
-ARG NODE_MAJOR=${TARGETVARIANT:+22}
-FROM node:${NODE_MAJOR:-24}-bookworm-slim AS base
+FROM node:26-bookworm-slim AS base
 
 FROM base AS build
 WORKDIR /source

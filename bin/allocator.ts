@@ -9,10 +9,10 @@ const RESTARTED_AS = 'spotify-peer';
 /** As in `--network-key <(pass show house)`, which the shell turns into such a path. */
 const DESCRIPTOR_PATH = /\/(dev|proc\/\w+)\/fd\/\d/;
 
-type Program = Pick<NodeJS.Process, 'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'platform'> & {
-  /** Node has this from 22.15. */
-  readonly execve?: (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => void;
-};
+type Program = Pick<
+  NodeJS.Process,
+  'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'execve' | 'platform'
+>;
 
 /** Runs the same command again in this process, with the settings, and then doesn't return. A service has them already. */
 export function restartWithAllocatorSettings(program: Program = process): void {

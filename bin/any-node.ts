@@ -6,11 +6,9 @@ import { readFileSync } from 'node:fs';
 const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
   readonly engines: { readonly node: string };
 };
-const needed = engines.node.replace(/[^\d.]/g, '');
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-const [leastMajor = 0, leastMinor = 0] = needed.split('.').map(Number);
+const needed = engines.node.replace('>=', '');
 
-if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
+if (Number.parseInt(process.versions.node) < Number(needed)) {
   process.stderr.write(
     `spotify-peer needs Node ${needed} or newer, but this is ${process.versions.node}; download a newer version from https://nodejs.org\n`,
   );

@@ -1,5 +1,5 @@
-// Loads a CommonJS bundle with the bytecode of an earlier run. Node's own compile cache needs Node 22, and lacks the
-// functions that are compiled on their first call, which are most of what a start runs.
+// Loads a CommonJS bundle with the bytecode of an earlier run. Node's own compile cache lacks the functions that are
+// compiled on their first call, which are most of what a start runs.
 import { isAscii } from 'node:buffer';
 import { closeSync, fstatSync, openSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -26,7 +26,7 @@ function endBySignal(code: number): void {
   process.removeAllListeners('SIGTERM').kill(process.pid, isRequested ? 'SIGTERM' : 'SIGKILL');
 }
 
-/** Since Node 24, process.exit can deadlock with two compilers that work in the background (nodejs/node #64274). Call
+/** process.exit can deadlock with two compilers that work in the background (nodejs/node #64274). Call
  *  this well before exiting, but after saving the code cache, which V8 rejects if the flags differ. */
 export const stopBackgroundCompilers = (): void => setFlagsFromString('--no-maglev --no-concurrent-sparkplug');
 

@@ -40,16 +40,9 @@ if (isUnitTest) {
   Object.assign(childProcess, { execFileSync: refuse, execSync: refuse, spawnSync: refuse });
 }
 
-// Newer versions of Node have these globals of a browser, and would give the web app's modules this computer's language.
+// Node has these globals of a browser, which would give the web app's modules this computer's language.
 if (isUnitTest)
   for (const name of ['navigator', 'localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
-
-// Node 20 calls its mock timers experimental in every process that uses them. All other warnings are still printed.
-const { emitWarning } = process;
-process.emitWarning = (warning, ...details) => {
-  const isMockTimers = details[0] === 'ExperimentalWarning' && String(warning).includes('MockTimers');
-  if (!isMockTimers) emitWarning(warning, ...details);
-};
 
 // Songs are described at the lowest priority, which would wait here until all other tests are over.
 os.setPriority = () => {};

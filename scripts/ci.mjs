@@ -1,6 +1,5 @@
-// The last stage of .ci/run: the unit tests on the newest Node, and the slow tests that ci/slow-tests.mjs lists.
+// The last stage of .ci/run: the slow tests that ci/slow-tests.mjs lists.
 import { build } from './build.mjs';
-import { fetchNewestNode, withNewestNode } from './ci/newest-node.mjs';
 import { rerunFailures } from './ci/reruns.mjs';
 import { CI_TESTS } from './ci/slow-tests.mjs';
 import { Report } from './test-runner/report.mjs';
@@ -9,11 +8,10 @@ import { countsOf, EVERYTHING, roundsOf, select, slowFiles } from './test-runner
 
 const report = new Report({ forbidsSkips: true });
 if (!(await build(EVERYTHING))) process.exit(1);
-const newestNode = fetchNewestNode(report);
 
-const { selected } = select(['unit', ...CI_TESTS]);
-for (const round of roundsOf(withNewestNode(newestNode, selected))) await runTogether(round, report);
-await rerunFailures(report, newestNode);
+const { selected } = select(CI_TESTS);
+for (const round of roundsOf(selected)) await runTogether(round, report);
+await rerunFailures(report);
 
 const leftOut = slowFiles().filter((file) => !CI_TESTS.includes(file));
 console.log(`Left to npm run test:all: ${countsOf(select(leftOut).selected)}`);

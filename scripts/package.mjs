@@ -15,7 +15,7 @@ const USAGE = `Usage: npm run package -- [OPTION...] [TARGET...]
   TARGET         ${TARGETS.map(({ name }) => name).join(', ')} (default: all)
   --out DIR      where to put the downloads (default: dist)
   --runtime DIR  for a single target, use this unpacked Node release instead of conda-forge's
-  --node MAJOR   for testing: take this line of Node from conda-forge, instead of each target's own
+  --node MAJOR   for testing: take this older line of Node from conda-forge, and let the program accept it
   --fast         for testing: compress quickly, and leave out Windows' ffmpeg and setup file`;
 const EXIT_USAGE = 2;
 /** A tool or a download is missing. The checks in test/package skip themselves on this code. */
@@ -35,7 +35,7 @@ function readArguments() {
     const unknown = positionals.find((word) => !TARGETS.some(({ name }) => name === word));
     if (unknown !== undefined) throw new Error(`Unknown target '${unknown}'`);
     const chosen = TARGETS.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
-    const targets = chosen.map((target) => ({ ...target, nodeVersion: values.node ?? target.nodeVersion }));
+    const targets = chosen.map((target) => ({ ...target, olderNode: values.node }));
     if (values.runtime !== undefined && targets.length > 1) throw new Error('--runtime needs exactly one target');
     return { targets, out: resolve(values.out ?? 'dist'), runtime: values.runtime, isFast: values.fast === true };
   } catch (error) {

@@ -52,21 +52,15 @@ function installBuildTools() {
   ]);
 }
 
-const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace(/[^\d.]/g, '');
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-const [leastMajor, leastMinor] = needed.split('.').map(Number);
-const thisNode = `but this is ${process.versions.node}; download a newer version from https://nodejs.org`;
-if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
-  fail(`spotify-peer needs Node ${needed} or newer, ${thisNode}`);
-}
+const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace('>=', '');
+const { node } = process.versions;
+if (Number.parseInt(node) < Number(needed))
+  fail(
+    `spotify-peer needs Node ${needed} or newer, but this is ${node}; download a newer version from https://nodejs.org`,
+  );
 
 // The first `npx spotify-peer` in a clone prepares it again, and `npm install --omit=dev` leaves no tools to build with.
 if (existsSync(PROGRAM) && (env['npm_command'] === 'exec' || !existsSync(VITE))) process.exit(0);
-
-// Rolldown doesn't support these versions, so npm skips its native binary.
-if (major === 21 || (major === 22 && minor < 12)) {
-  fail(`building spotify-peer needs Node 20 (from ${needed}) or Node 22.12 or newer, ${thisNode}`);
-}
 
 if (!existsSync(VITE)) installBuildTools();
 // These lines stay off stdout, where `npm pack` prints its result.

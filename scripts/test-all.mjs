@@ -1,6 +1,5 @@
 // `npm run test:all` runs `npm test`, the unit tests again in their long form, and every slow suite but release.
 import { build, runNode, runProgram } from './build.mjs';
-import { fetchNewestNode, withNewestNode } from './ci/newest-node.mjs';
 import { rerunFailures } from './ci/reruns.mjs';
 import { Report } from './test-runner/report.mjs';
 import { runTogether } from './test-runner/run.mjs';
@@ -18,13 +17,12 @@ const runQuickTests = () =>
 
 const report = new Report({ forbidsSkips: Boolean(process.env['CI']) });
 if (!(await build(EVERYTHING))) process.exit(1);
-const newestNode = fetchNewestNode(report);
 
 report.check('npm test', await runQuickTests());
 const longUnitTests = select(['unit']).selected.map((selection) => ({ ...selection, isLong: true }));
 const selections = [...longUnitTests, ...select(SLOW_SUITES).selected];
-for (const round of roundsOf(withNewestNode(newestNode, selections))) await runTogether(round, report);
-await rerunFailures(report, newestNode);
+for (const round of roundsOf(selections)) await runTogether(round, report);
+await rerunFailures(report);
 
 report.print();
 process.exitCode = report.isSuccess ? 0 : 1;

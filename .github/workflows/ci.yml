@@ -15,14 +15,13 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
-        node: ['20.19', latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm ci
       # Without CI, tests that need another system may be skipped. The next job allows no skips.
       - run: env -u CI npm test
@@ -33,7 +32,7 @@ jobs:
     timeout-minutes: 60
     # The tests need Debian's packages and network namespaces.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 2g
     steps:
       - uses: actions/checkout@v7

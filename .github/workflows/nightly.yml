@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 120
     # The tests need Debian's packages and network namespaces.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 2g
     steps:
       - uses: actions/checkout@v7

@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
@@ -40,11 +40,11 @@ jobs:
       - run: npm run build
       - name: Build each download with official Node
         run: |
-          targets=$(node -p 'require("./scripts/package/targets.mjs").TARGETS.map((one) => one.name + "=" + one.nodeVersion).join(" ")')
+          targets=$(node -p 'require("./scripts/package/targets.mjs").TARGETS.map((one) => one.name).join(" ")')
+          version=$(node -p 'require("./scripts/package/targets.mjs").NODE_VERSION')
           cd "$RUNNER_TEMP"
-          for pair in $targets; do
-            target=${pair%=*} version=${pair#*=}
-            curl -fsSLO "https://nodejs.org/dist/v$version/SHASUMS256.txt"
+          curl -fsSLO "https://nodejs.org/dist/v$version/SHASUMS256.txt"
+          for target in $targets; do
             system=${target/macos/darwin}
             name=node-v$version-${system/windows/win}
             if [ "$target" = windows-x64 ]; then file=$name.zip; else file=$name.tar.gz; fi

@@ -63,7 +63,7 @@ export function looksComplete(bytes: Uint8Array): boolean {
   switch (pictureTypeOf(file)) {
     case 'image/jpeg': {
       const layout = jpegLayout(file);
-      return layout !== undefined && file.lastIndexOf('\xff\xd9', undefined, 'latin1') >= layout.scanAt;
+      return layout !== undefined && file.lastIndexOf('\xff\xd9', 'latin1') >= layout.scanAt;
     }
     case 'image/png':
       return file.indexOf('IHDR') === 12 && file.includes('IDAT') && file.lastIndexOf('IEND') > 0;

@@ -41,18 +41,11 @@ export function pathOnDisk(path: string): string | Buffer {
   );
 }
 
-/** Windows-1252 from 0x80 to 0x9F, with control characters for unassigned bytes. Higher bytes match Latin-1. */
-const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
-
-/** Decodes Windows-1252, which Node 20's TextDecoder mistakes for Latin-1. */
-export const readWindows1252 = (bytes: Uint8Array): string =>
-  Buffer.from(bytes)
-    .toString('latin1')
-    .replace(/[\u0080-\u009f]/g, (control) => WINDOWS_1252[control.charCodeAt(0) - 0x80] as string);
-
 /** Formats a path for display. Invalid UTF-8 is decoded as Windows-1252, the encoding of most such names. */
 export function displayPath(path: string): string {
   return path.replace(BYTES, (character) =>
-    readWindows1252(Buffer.of(character.charCodeAt(0) - FIRST)).replace(/[\u0080-\u009f]/, '\ufffd'),
+    new TextDecoder('windows-1252')
+      .decode(Buffer.of(character.charCodeAt(0) - FIRST))
+      .replace(/[\u0080-\u009f]/, '\ufffd'),
   );
 }

@@ -144,7 +144,9 @@ export class Internet {
       headers: { Host: url.host, 'User-Agent': this.#userAgent, ...options.headers },
       // Old servers end their lines without a carriage return. No connection is reused, so leniency does no harm.
       insecureHTTPParser: true,
-      createConnection: () => Duplex.from({ writable: socket, readable: withHttpStatusLine(socket) }) as Socket,
+      // Node's types only know a pair of web streams.
+      createConnection: () =>
+        Duplex.from({ writable: socket, readable: withHttpStatusLine(socket) } as never) as Socket,
     });
     // Later errors also end the body.
     outgoing.on('error', close).end(body);

@@ -2,7 +2,6 @@
 import { renameSync } from 'node:fs';
 import { outputPathOf, runTogether } from '../test-runner/run.mjs';
 import { select, slowFiles } from '../test-runner/suites.mjs';
-import { withNewestNode } from './newest-node.mjs';
 import { PERMISSION_TESTS } from './slow-tests.mjs';
 
 /** More failures than this are unlikely to be chance. */
@@ -23,13 +22,12 @@ export function chooseReruns(failures) {
 /**
  * Call it once, after everything else has ended.
  * @param {import('../test-runner/report.mjs').Report} report
- * @param {string | undefined} newestNode
  */
-export async function rerunFailures(report, newestNode) {
+export async function rerunFailures(report) {
   for (const file of chooseReruns(report.failures)) {
     const firstOutput = outputPathOf(file).replace(/\.tap$/, '.first-run.tap');
     renameSync(outputPathOf(file), firstOutput);
     console.log(`Running ${file} again, alone. The output of its first run is in ${firstOutput}.`);
-    await runTogether(withNewestNode(newestNode, select([file]).selected), report);
+    await runTogether(select([file]).selected, report);
   }
 }

@@ -16,7 +16,7 @@ Version: ${manifest.version}
 Architecture: ${arch}
 Maintainer: ${manifest.author}
 Installed-Size: ${installedKiB}
-Depends: libc6 (>= ${GLIBC_MIN}), libstdc++6
+Depends: libc6 (>= ${GLIBC_MIN}), libstdc++6, libatomic1
 Recommends: ffmpeg, libnotify-bin, xdg-utils
 Suggests: mpv
 Section: sound

@@ -11,10 +11,14 @@ const COMMON_LICENCES = '/usr/share/common-licenses';
 /** libvips, mpg123 and GCC's libraries refer to these licences without including their text. */
 const REFERENCED_LICENCES = ['GPL-3', 'LGPL-2.1', 'LGPL-3', 'MPL-2.0'];
 
-/** @param {string} folder */
-function addProgram(folder) {
+/**
+ * @param {import('./targets.mjs').Target} target
+ * @param {string} folder
+ */
+function addProgram({ olderNode }, folder) {
   for (const path of ['build/program', 'build/web']) cpSync(path, join(folder, path), { recursive: true });
-  const { name, version, license, engines } = manifest;
+  const { name, version, license } = manifest;
+  const engines = olderNode === undefined ? manifest.engines : { node: `>=${olderNode}` };
   const shipped = { name, version, license, engines, type: 'module', private: true, isDownload: true };
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(shipped, undefined, 2)}\n`);
 }
@@ -58,7 +62,7 @@ export function assemble(target, { scratch, runtime }) {
   mkdirSync(folder);
   if (runtime === undefined) addCondaRuntime(target, { folder, scratch });
   else addReleaseRuntime(target, { folder, release: runtime });
-  addProgram(folder);
+  addProgram(target, folder);
   addLicences(folder);
   addModules(target, { folder, scratch });
   addLaunchers(target, folder);

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { GLIBC_MIN, MACOS_MIN } from './targets.mjs';
+import { GLIBC_MIN, MACOS_MIN, NODE_VERSION } from './targets.mjs';
 import { download, readJson, requireTool, Unavailable } from './tools.mjs';
 
 /** @import { Target } from './targets.mjs' */
@@ -29,7 +29,7 @@ const nodePath = ({ os }) => (os === 'win32' ? 'node.exe' : 'bin/node');
 function installNode(target, prefix) {
   requireTool('micromamba');
   // conda-forge doesn't have every Node release for every target, so its newest build of this line is used.
-  const [major] = target.nodeVersion.split('.');
+  const [major] = (target.olderNode ?? NODE_VERSION).split('.');
   const from = ['--platform', target.condaPlatform, '--override-channels', '--channel', 'conda-forge'];
   download('micromamba', ['create', '--yes', '--prefix', prefix, ...from, `nodejs=${major}`], {
     // Without these, the solver would pick libraries to suit the computer that is building.

@@ -4,7 +4,7 @@
 // including the peers in the lab, which would then differ from the ones users run and take twice as long to start.
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { PROCESSES } from './concurrency.mjs';
@@ -19,7 +19,7 @@ const SHARED_PROCESS = fileURLToPath(new URL('shared-process.mjs', import.meta.u
 /** The tests that shared-process.mjs adds around and after each file. */
 const AROUND_FILE = /^ok \d+ - file( #|$)/;
 const END_OF_FILE = /^ok \d+ - end of file/;
-/** Node 22 and newer keep compiled modules here, which saves each process a third of its loading time. */
+/** Node keeps compiled modules here, which saves each process a third of its loading time. */
 const NODE_COMPILE_CACHE = resolve('build/compile-cache');
 /** Time for a file that timed out to report what hung, before it is killed. */
 const GRACE_SECONDS = 20;
@@ -40,11 +40,10 @@ const timeoutSecondsOf = (isLong) =>
   Number(process.env['TAP_TIMEOUT'] ?? (isLong || process.env['SPOTIFY_PEER_LONG'] ? 2_400 : 600));
 
 /** @param {Selection} selection */
-const environmentOf = ({ suite: { name, downloads }, node, isLong }) => ({
+const environmentOf = ({ suite: { name, downloads }, isLong }) => ({
   NODE_COMPILE_CACHE,
   ...process.env,
   ...(isLong && { SPOTIFY_PEER_LONG: '1' }),
-  ...(node && { PATH: `${dirname(node)}${delimiter}${process.env['PATH']}` }),
   // Reading these certificates takes longer than the rest of Node's startup.
   ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
   // Keeps peers away from this computer's real router. The lab's hosts don't inherit it.
@@ -66,16 +65,20 @@ const environmentOf = ({ suite: { name, downloads }, node, isLong }) => ({
  * @returns {Promise<string[]>} the files that were not reached, because one before them ended the process
  */
 async function runProcess(selection, report) {
-  const { files, node = process.execPath } = selection;
+  const { files } = selection;
   const timeoutSeconds = timeoutSecondsOf(selection.isLong);
   const waiting = [...files];
   const isShared = files.length > 1;
   const script = isShared ? [SHARED_PROCESS] : [];
   // Several test processes already share the cores, so parallel garbage collection only adds overhead.
-  const child = spawn(node, ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-    env: environmentOf(selection),
-  });
+  const child = spawn(
+    process.execPath,
+    ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+      env: environmentOf(selection),
+    },
+  );
   const deadline = setTimeout(() => child.kill('SIGKILL'), (timeoutSeconds + GRACE_SECONDS) * 1_000);
 
   const begin = () => {

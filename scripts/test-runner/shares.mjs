@@ -1,17 +1,7 @@
 // Decides which test files share a process. It depends only on committed files, so a run can be repeated.
 import { readFileSync, statSync } from 'node:fs';
-import module from 'node:module';
 import { PROCESSES } from './concurrency.mjs';
 import { testCodeOf } from './imports.mjs';
-
-/** @typedef {{ parentURL?: string }} Importer */
-/** @typedef {(specifier: string, context: Importer, next: (specifier: string, context: Importer) => object) => object} Resolve */
-
-/**
- * Missing before Node 22.15.
- * @type {((hooks: { resolve: Resolve }) => void) | undefined}
- */
-export const registerHooks = Reflect.get(module, 'registerHooks');
 
 /** Enough to save most of the loading time, while the processes still finish close together. */
 const FILES_PER_PROCESS = 8;
@@ -35,10 +25,10 @@ export const deal = (items, count) =>
  * @param {import('./suites.mjs').Selection} selection
  * @returns {string[][]} the files of each process, in the order in which the processes start
  */
-export function sharesOf({ suite, files, node }) {
+export function sharesOf({ suite, files }) {
   const processes = PROCESSES[suite.name];
   if (suite.sharing === 'all') return deal(files, processes);
-  const canShare = suite.sharing === 'some' && (node || registerHooks) && files.length > processes;
+  const canShare = suite.sharing === 'some' && files.length > processes;
   const shared = canShare ? files.filter((file) => !PROCESS_WIDE.test(readFileSync(file, 'utf8'))) : [];
   const groups = deal(shared, Math.max(processes, Math.ceil(shared.length / FILES_PER_PROCESS)));
   const alone = files.filter((file) => !shared.includes(file)).map((file) => [file]);

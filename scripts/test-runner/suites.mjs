@@ -10,14 +10,12 @@ import { existsSync, readdirSync } from 'node:fs';
  * @property {number} round suites of the same round run side by side
  * @property {'all' | 'some'} [sharing] which files share processes, to load modules less often; see shares.mjs
  * @property {boolean} [downloads] whether it fetches packages from the internet
- * @property {boolean} [usesNewestNode] whether CI runs it on the newest Node instead of the installed one
  */
 
 /**
  * @typedef {object} Selection
  * @property {Suite} suite
  * @property {string[]} files
- * @property {string} [node] the path of the newest Node, if the files are to run on that
  * @property {boolean} [isLong] whether the files run in their long form; see test/fixtures/effort.ts
  */
 
@@ -33,8 +31,6 @@ export const SUITES = [
     needs: ['modules'],
     round: 1,
     sharing: 'all',
-    // `npm test` has already covered the installed one.
-    usesNewestNode: true,
   },
   { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, round: 1 },
   {
@@ -44,9 +40,8 @@ export const SUITES = [
     needs: EVERYTHING,
     round: 2,
     sharing: 'some',
-    usesNewestNode: true,
   },
-  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 3, usesNewestNode: true },
+  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 3 },
   { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 4 },
   { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 5 },
   { name: 'package', folder: 'test/package', needs: EVERYTHING, downloads: true, round: 4 },

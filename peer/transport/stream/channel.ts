@@ -86,7 +86,7 @@ export class Channel {
   static accept(socket: Socket, keys: Keyring): Channel {
     const remote = { host: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 };
     const channel: Channel = new Channel(remote, () => serverSide(socket, keys), 'secure');
-    channel.#socket.on('data', (bytes) => channel.#read(bytes.byteLength, () => channel.#reader.push(bytes)));
+    channel.#socket.on('data', (bytes: Buffer) => channel.#read(bytes.byteLength, () => channel.#reader.push(bytes)));
     return channel;
   }
 

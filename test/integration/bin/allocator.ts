@@ -7,8 +7,8 @@ import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const skip = process.platform !== 'linux' && 'only Linux has these settings';
 
-t.test('start has the settings in the process that it was started as, if Node can do that', { skip }, async (t) => {
+t.test('start has the settings in the process that it was started as', { skip }, async (t) => {
   const env = { ...process.env, MALLOC_ARENA_MAX: undefined };
   const { pid } = await startProgram(t, PROGRAM, ['--data', t.testdir(), '--network', networkOf(t)], env);
-  t.equal(readFileSync(`/proc/${pid}/environ`, 'utf8').includes('MALLOC_ARENA_MAX=1\0'), 'execve' in process);
+  t.match(readFileSync(`/proc/${pid}/environ`, 'utf8'), 'MALLOC_ARENA_MAX=1\0');
 });

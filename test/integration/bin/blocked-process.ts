@@ -71,6 +71,6 @@ t.test('the compilers that can deadlock with an exit are given no more work', as
     const flags = ['--trace-opt', '--no-concurrent-recompilation', '--input-type=module'];
     return execFileSync(process.execPath, [...flags, '-e', script], { encoding: 'utf8' });
   };
-  t.equal(/hot.*MAGLEV/.test(traceOf('')), Number.parseInt(process.versions.node) > 22, 'they are on since Node 23');
+  t.match(traceOf(''), /hot.*MAGLEV/);
   t.notMatch(traceOf('stopBackgroundCompilers();'), /hot.*MAGLEV/);
 });

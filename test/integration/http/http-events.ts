@@ -31,7 +31,9 @@ t.test('pages hear of changes, bursts as few events, and the last one always', a
   const gone = new AbortController();
   const answer = await fetch(`${server.url}/api/events`, { signal: gone.signal });
   t.match(answer.headers.get('content-type'), /^text\/event-stream/);
-  const reader = (answer.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream()).getReader();
+  const reader = (answer.body as ReadableStream<Uint8Array<ArrayBuffer>>)
+    .pipeThrough(new TextDecoderStream())
+    .getReader();
   let heard = '';
   const until = async (text: RegExp): Promise<void> => {
     while (!text.test(heard)) heard += (await reader.read()).value ?? '';
@@ -138,7 +140,9 @@ t.test(
     const many = 20_000;
     for (let i = 1; i <= many; i++) log.add(i + 1, `star/anna/song/${i}`);
     log.add(1, 'star/ben/song/late');
-    const reader = (answer.body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream()).getReader();
+    const reader = (answer.body as ReadableStream<Uint8Array<ArrayBuffer>>)
+      .pipeThrough(new TextDecoderStream())
+      .getReader();
     const parts: string[] = [];
     while (!parts.slice(-2).join('').includes('late')) parts.push((await reader.read()).value ?? '');
     const lamports = [...parts.join('').matchAll(/^data: (.*)$/gm)].map(

@@ -90,7 +90,9 @@ t.test('a page is a device for as long as it follows the news, and hears of each
   const gone = new AbortController();
   const query = new URLSearchParams({ device: PHONE, type: 'phone', profile: 'Nora' });
   const { body } = await fetch(`${peer.httpUrl}/api/events?${query}`, { signal: gone.signal });
-  const news = (body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream())[Symbol.asyncIterator]();
+  const news = (body as ReadableStream<Uint8Array<ArrayBuffer>>)
+    .pipeThrough(new TextDecoderStream())
+    [Symbol.asyncIterator]();
   const get = async (path: string): Promise<any> => (await fetch(peer.httpUrl + path)).json();
   t.match(await get('/api/devices'), [{ id: PHONE, type: 'phone', person: 'Nora', name: null, machine: peer.core.id }]);
   const path = `${peer.httpUrl}/api/queues/Nora/${PHONE}`;

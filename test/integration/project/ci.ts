@@ -20,18 +20,17 @@ function project(t: Test, tests: Readonly<Record<string, string>>) {
     stubs.write(`build/test/${name}.js`, text);
   }
   stubs.write('.ci/as-contributor', '#!/bin/sh');
-  stubs.write('build/newest-node/bin/node', `#!/bin/sh\nexec '${process.execPath}' "$@"`);
   return stubs;
 }
 
 const passedIn = (stdout: string) => [...stdout.matchAll(/^ok +[\d.]+ s {2}test\/(.*)\.ts$/gm)].map(([, name]) => name);
 
-t.test('CI runs the unit tests and its list, whatever has changed', OPTIONS, async (t) => {
+t.test('CI runs its list of slow tests, whatever has changed', OPTIONS, async (t) => {
   const { write, commit, run } = project(t, { [LISTED]: PASSES, 'integration/edited': FAILS });
   commit();
   write(pathOf('integration/edited'), '// changed');
   const { status, stdout } = run('ci.mjs');
-  t.strictSame([status, passedIn(stdout)], [0, ['unit/one', LISTED]]);
+  t.strictSame([status, passedIn(stdout)], [0, [LISTED]]);
   t.match(stdout, 'Left to npm run test:all: integration (1)\n');
   write(`build/test/${LISTED}.js`, `console.log('ok 1 - x # SKIP no mpv')`);
   t.equal(run('ci.mjs').status, 1, 'a skip fails it');
@@ -41,7 +40,7 @@ t.test('a file that passes its rerun is named as flaky, and its first output is 
   const { read, run } = project(t, { [LISTED]: FAILS_ONCE });
   const { status, stdout } = run('ci.mjs');
   t.equal(status, 0);
-  t.match(stdout, /\nflaky test\/integration\/recovery\/put-back\.ts.*\n.*\n2 passed, 0 failed, 0 skipped\n$/);
+  t.match(stdout, /\nflaky test\/integration\/recovery\/put-back\.ts.*\n.*\n1 passed, 0 failed, 0 skipped\n$/);
   t.match(read(`build/results/${LISTED}.first-run.tap`), 'the first time');
 });
 

@@ -170,15 +170,10 @@ t.test('an old Node is told so in one sentence, at install and at start', async 
   const install = 'scripts/prepare.mjs';
   const start = 'build/program/spotify-peer.js';
   const sentence =
-    'spotify-peer needs Node 20.19 or newer, but this is 20.18.3; download a newer version from https://nodejs.org\n';
-  t.same(says('20.18.3', install), [1, '', sentence]);
-  t.same(says('20.18.3', start), [1, '', sentence]);
-  t.same(says('22.11.0', install), [
-    1,
-    '',
-    'building spotify-peer needs Node 20 (from 20.19) or Node 22.12 or newer, but this is 22.11.0; download a newer version from https://nodejs.org\n',
-  ]);
-  t.match(says('22.11.0', start), [0, /^\d/, ''], 'what is compiled runs');
+    'spotify-peer needs Node 26 or newer, but this is 24.18.3; download a newer version from https://nodejs.org\n';
+  t.same(says('24.18.3', install), [1, '', sentence]);
+  t.same(says('24.18.3', start), [1, '', sentence]);
+  t.match(says('26.0.0', start), [0, /^\d/, '']);
 });
 
 t.test('npm install bundles the program and the web app without the compiler, and says so', async (t) => {

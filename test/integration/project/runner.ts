@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
-import module from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -110,29 +109,25 @@ t.test(
   },
 );
 
-t.test(
-  'integration files share processes, clean up before the next one, and fail on their own',
-  { skip: !('registerHooks' in module) && 'needs Node 22.15 or newer' },
-  async (t) => {
-    const tidy = `
+t.test('integration files share processes, clean up before the next one, and fail on their own', async (t) => {
+  const tidy = `
       globalThis.files = (globalThis.files ?? 0) + 1;
       globalThis.peers = (globalThis.peers ?? 0) + 1;
       t.teardown(() => { globalThis.peers -= 1; });
       ${tapTest(`t.equal(globalThis.peers, 1); if (globalThis.files > 1) t.pass('x', { skip: 'shared' })`)}`;
-    const failing = {
-      'integration/a-fails': tapTest('t.fail()'),
-      'integration/b-fails-to-stop': `${tapTest('t.pass()')} t.teardown(async () => { throw new Error('stuck'); });`,
-      'integration/c-throws': `throw new Error('on import')`,
-    };
-    const passing = {
-      ...Object.fromEntries([...'defghijk'].map((name) => [`integration/${name}`, tidy])),
-      'integration/z-alone': tapTest(`process.env.PATH = ''; t.equal(globalThis.files, undefined)`),
-    };
-    const { text, passed, failed } = await run(await project(t, { ...failing, ...passing }), ['integration']);
-    t.strictSame([passed, failed], [Object.keys(passing), Object.keys(failing)]);
-    t.match(text, 'skipped test/integration/h.ts: x (shared)');
-  },
-);
+  const failing = {
+    'integration/a-fails': tapTest('t.fail()'),
+    'integration/b-fails-to-stop': `${tapTest('t.pass()')} t.teardown(async () => { throw new Error('stuck'); });`,
+    'integration/c-throws': `throw new Error('on import')`,
+  };
+  const passing = {
+    ...Object.fromEntries([...'defghijk'].map((name) => [`integration/${name}`, tidy])),
+    'integration/z-alone': tapTest(`process.env.PATH = ''; t.equal(globalThis.files, undefined)`),
+  };
+  const { text, passed, failed } = await run(await project(t, { ...failing, ...passing }), ['integration']);
+  t.strictSame([passed, failed], [Object.keys(passing), Object.keys(failing)]);
+  t.match(text, 'skipped test/integration/h.ts: x (shared)');
+});
 
 t.test('a word selects a suite or parts of paths, and never helpers or leftovers of the build', async (t) => {
   const tests = ['integration/web/label', 'lab/scenarios/sound/rooms', 'package/linux', 'package/release/boot'];

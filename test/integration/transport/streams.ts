@@ -198,7 +198,7 @@ t.test('streams have forward secrecy: the keys of a session come from a fresh ex
     const wire = connect(address).on('error', () => {});
     wire.on('data', (bytes: Buffer) => fromServer.push(bytes));
     const socket = tls.connect({
-      socket: Duplex.from({ readable: wire.pipe(new PassThrough()), writable: wire }),
+      socket: Duplex.from({ readable: wire.pipe(new PassThrough()), writable: wire } as never),
       minVersion: 'TLSv1.3',
       ciphers: 'TLS_AES_128_GCM_SHA256',
       pskCallback: () => ({ psk: current.psk as NodeJS.ArrayBufferView, identity: current.hash }),

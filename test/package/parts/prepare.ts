@@ -1,6 +1,6 @@
 // Importing this builds the download that the running test file checks, or ends the process with a skipped test.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fetchArm64System, fetchKernel } from './debian.ts';
@@ -8,7 +8,7 @@ import { buildDownload, buildReleasedDownload, installWithNpm, requireTools, Ski
 
 /** Release 0.5.0. */
 const LAST_WITHOUT_SETUP = '880aa466';
-/** Wine 8 can't start Node 24, which the published download contains. */
+/** Wine 8 can't start Node 26, which the published download contains. */
 const NODE_FOR_WINE = ['--node', '22'];
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
@@ -28,14 +28,7 @@ const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
     const system = join(scratch, 'system');
     fetchArm64System(system);
     symlinkSync('usr/lib', join(system, 'lib'));
-    try {
-      buildDownload(scratch, 'linux-arm64');
-    } catch (error) {
-      if (!(error instanceof Skip)) throw error;
-      console.log(`# Using Debian's arm64 Node instead of conda-forge's. ${error.message}`);
-      cpSync(join(system, 'usr/share/doc/nodejs/copyright'), join(system, 'usr/LICENSE'));
-      buildDownload(scratch, 'linux-arm64', { options: ['--fast', '--runtime', join(system, 'usr')] });
-    }
+    buildDownload(scratch, 'linux-arm64');
   },
   boot(scratch) {
     requireTools({ 'qemu-system-x86_64': 'qemu-system-x86', cpio: 'cpio', systemctl: 'systemd' });

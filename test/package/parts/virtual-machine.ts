@@ -23,9 +23,10 @@ const FILES = {
   'etc/systemd/system/sysinit.target': '[Unit]\n',
   'etc/systemd/system/basic.target': '[Unit]\n',
   'etc/systemd/system/multi-user.target': '[Unit]\n',
-  'var/lib/dpkg/status': installed('libc6') + installed('libstdc++6'),
+  'var/lib/dpkg/status': installed('libc6') + installed('libstdc++6') + installed('libatomic1'),
   'var/lib/dpkg/info/libc6.list': '',
   'var/lib/dpkg/info/libstdc++6.list': '',
+  'var/lib/dpkg/info/libatomic1.list': '',
 };
 
 /** Writes the system into `root`, together with executable `files` by their paths. */

@@ -147,7 +147,7 @@ t.test('additions are stored apart from the keys that the app of release 0.5 rea
   const storage = Reflect.get(globalThis, 'localStorage');
   const keys = Object.keys(storage).filter((key) => key.startsWith('unsent/'));
   t.strictSame(
-    keys.map((key) => JSON.parse(storage.getItem(key))),
+    keys.map((key) => JSON.parse(storage.getItem(key)!)),
     [LIKE],
   );
 });

@@ -4,7 +4,6 @@ import t from 'tap';
 import { trials } from '../../fixtures/effort.ts';
 import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
-// Node 20 has no navigator.
 const speaks = (language: string): void =>
   void Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
 

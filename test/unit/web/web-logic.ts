@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import t from 'tap';
 import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
-// Node 20 has no navigator.
 const speaks = (...languages: readonly string[]): void =>
   void Object.defineProperty(globalThis, 'navigator', { value: { languages }, configurable: true });
 

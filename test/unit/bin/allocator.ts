@@ -11,7 +11,7 @@ function restartOf(changes: object): unknown {
     execArgv: ['--trace-gc'],
     execPath: '/bin/node',
     platform: 'linux',
-    execve: (...call) => void (restart = call),
+    execve: (...call) => (restart = call) as never,
     ...changes,
   });
   return restart;

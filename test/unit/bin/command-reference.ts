@@ -6,7 +6,7 @@ import t from 'tap';
 import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
 import { pathOf } from '../../../bin/wrong-usage.ts';
 import { FAILED, NO_PEER, NOT_FOUND, USAGE } from '../../../bin/exit.ts';
-import { program } from '../../../bin/program.ts';
+import { plainProgram } from '../../../bin/program.ts';
 
 const PAGE = new URL('../../../../docs/reference/commands.md', import.meta.url);
 const WIDTH = 100;
@@ -124,7 +124,7 @@ function helpOf(command: Command): string {
   command.outputHelp();
   return help
     .replace(/^Usage: /, '')
-    .replaceAll(`\n  ${program} `, '\n  spotify-peer ')
+    .replaceAll(`\n  ${plainProgram} `, '\n  spotify-peer ')
     .replace(`\nExample:\n  spotify-peer ${path}\n`, '')
     .trimEnd();
 }

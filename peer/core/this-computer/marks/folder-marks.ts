@@ -1,6 +1,5 @@
 // This computer's marks: which of its music folders are shown, and which folders inside them are libraries.
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { FolderJson } from '../../../../lib/api/computer.ts';
 import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
 import type { Task } from '../../../../lib/async/task.ts';
@@ -8,7 +7,7 @@ import { PeerError } from '../../../../lib/errors.ts';
 import { LIBRARY_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { isNamedLibrary, libraryIdOf } from '../../../../lib/music/libraries.ts';
 import { displayPath } from '../../../../lib/system/path-bytes.ts';
-import type { Clock, Millis } from '../../../../lib/time.ts';
+import { type Clock, type Millis, sleep } from '../../../../lib/time.ts';
 import { typedName, visibleForm } from '../../../../lib/typed-names.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
 import { lookUpFolder, lookUpRealPath } from '../../../../storage/gate/look-up.ts';
@@ -127,7 +126,8 @@ export class FolderMarks {
       return online.length > 0 && !online.some((peer) => replica.isInSync(peer));
     };
     members.wake('edit');
-    for (let waitedMs = 0; waitedMs < TELLING_MS && isWaiting(); waitedMs += POLL_MS) await sleep(POLL_MS);
+    for (let waitedMs = 0; waitedMs < TELLING_MS && isWaiting(); waitedMs += POLL_MS)
+      await sleep(this.#options.clock, POLL_MS);
   }
 
   /** Call this when a music folder has been added or removed. The announcer logs a failure, and tries again. */

@@ -181,7 +181,7 @@ t.test(
       );
     }
 
-    await rm(lessons, { recursive: true });
+    for (const title of titles) await rm(join(lessons, `${title}.flac`));
     t.strictSame(
       ...(await eventually(() => warnings(hall), { leftOut: undefined, deleted: 6 })),
       'a deletion still warns',

@@ -75,6 +75,7 @@ function start(t: Test, { store, replica }: Disk, library: Library, { hasSummari
     return {
       lists,
       times: PEOPLE.map(({ profile }) => new Map(people.plays.timesByRecording(profile))),
+      totals: PEOPLE.map(({ profile }) => people.plays.totalOf(profile)),
       skips: PEOPLE.map(({ profile }) => people.plays.skipsOf(profile)),
       byStoredId: PEOPLE.map(({ profile }) => new Map(people.plays.timesByStoredId(profile))),
       playlists: await playlists.of(people.playlists.all()),
@@ -92,7 +93,7 @@ async function computed(t: Test, disk: Disk, library: Library) {
     const rows = SONGS.map((id) => [library.recordings.idOf(id), people.plays.timesOfRecording(profile, id)] as const);
     return new Map(rows.filter(([, some]) => some.length > 0));
   });
-  return { ...all, times };
+  return { ...all, times, totals: times.map((own) => [...own.values()].flat().length) };
 }
 
 async function importPlays(people: People, { profile }: NamedProfile, song: SongId, starts: number[]): Promise<void> {

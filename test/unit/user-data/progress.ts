@@ -243,3 +243,10 @@ t.test("a backup and a person's export restore what is finished, and leave later
   await old.save([place('One', 70_000), place('Three', END_MS)]);
   t.match(await restore(old, own), { keys: { length: 0 }, skipped: { changedSince: 2 } });
 });
+
+t.test('a finish shows at once, although no bookmark has changed since the last reading', async (t) => {
+  const { save, finished } = house();
+  t.same(await finished(), []);
+  await save([mark('One', true)]);
+  t.same(await finished(), ['One']);
+});

@@ -137,3 +137,16 @@ t.test('folders that are listed ahead are watched first, and none that is left o
   );
   t.strictSame([again.gone, watched], [[join(root, songs[3]!)], [join(root, 'Artist 2/New')]]);
 });
+
+t.test('a folder is not passed over as unchanged if only a cover that is older than its songs has gone', async (t) => {
+  const { root, put } = await musicFolder(t, ['Album/cover.jpg']);
+  await put('Album/a.mp3', 'song');
+  await put('Album/b.mp3', 'song');
+  const index = new FileIndex();
+  const tree = new FolderTree({ roots: [root], index, onFolder: () => undefined });
+  for (const file of (await tree.look()).changed) index.set(file.path, { ...file, song: true });
+
+  rmSync(join(root, 'Album/cover.jpg'));
+  const { changed } = await tree.look();
+  t.strictSame(changed.map(({ path }) => path).sort(), [join(root, 'Album/a.mp3'), join(root, 'Album/b.mp3')]);
+});

@@ -50,6 +50,6 @@ syncBuiltinESMExports();
 
 // Threads of a peer run no property tests, and start sooner without the library.
 if (threads.isMainThread) {
-  const { default: fc } = await import('fast-check');
+  const fc = await import('fast-check');
   fc.configureGlobal({ seed: Number(process.env.SEED ?? 1) });
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const TSC = 'node_modules/typescript-7/bin/tsc';
+export const TSC = 'node_modules/typescript/bin/tsc';
 export const PROGRAM = 'build/program/spotify-peer.js';
 
 /** @typedef {'modules' | 'program' | 'web'} Output */

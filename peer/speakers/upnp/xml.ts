@@ -1,5 +1,6 @@
 // Reads and writes the XML of UPnP. Devices disagree about namespaces, so elements are matched by their local name.
 import { RENDERER_XML_DEPTH_MAX, RENDERER_XML_ELEMENTS_MAX } from '../../../lib/limits.ts';
+import { isHarmlessXmlError } from '../../../lib/text/xml-errors.ts';
 import { badResponse, type Target } from './http.ts';
 
 export interface Element {
@@ -45,18 +46,13 @@ export async function parseXml(from: Target, text: string): Promise<Element> {
   };
 
   // The parser's own message quotes the device's text, which doesn't belong in a terminal.
-  parser.onerror = () => reject('broken XML');
+  parser.onerror = (error) => (isHarmlessXmlError(error) ? parser.resume() : reject('broken XML'));
   parser.ondoctype = () => reject('XML with a DTD');
   parser.onopentag = ({ name, attributes }) => {
     count += 1;
     if (count > RENDERER_XML_ELEMENTS_MAX || ancestors.length >= RENDERER_XML_DEPTH_MAX) reject('too large');
     const localName = name.slice(name.indexOf(':') + 1);
-    const element: Element = {
-      name: localName,
-      attributes: attributes as Element['attributes'],
-      children: [],
-      text: '',
-    };
+    const element: Element = { name: localName, attributes, children: [], text: '' };
     current.children.push(element);
     ancestors.push(current);
     current = element;

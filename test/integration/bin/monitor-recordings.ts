@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encode } from 'dns-packet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { readCapture } from '../../../bin/monitor/captured.ts';
 import { TrafficLog } from '../../../bin/monitor/traffic-log.ts';
@@ -174,7 +174,7 @@ t.test('no datagram ends the monitor, and what it shows of one is text', async (
   });
   const inside = fc.uint8Array({ maxLength: 300 }).map((payload) => talker.seal(payload));
   const bytes = fc.oneof(fc.uint8Array({ maxLength: 1_200 }), inside, damaged(talker.beat()), damaged(dns));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.boolean(), (bytes, isNames) => {
       const where = isNames ? { to: MDNS_ADDRESS, toPort: MDNS_PORT } : {};
       const entry = heard.hear({ ...members, ...where, at: BEGIN, bytes });
@@ -199,7 +199,7 @@ t.test('no datagram ends the monitor, and what it shows of one is text', async (
 t.test('no file ends the monitor but with one clear line', async (t) => {
   const path = join(t.testdir(), 'damaged');
   const whole = Buffer.concat([recordingHead(), ...datagrams.slice(0, 3).map(recorded)]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof({ weight: 5, arbitrary: damaged(whole) }, { weight: 1, arbitrary: fc.uint8Array({ maxLength: 200 }) }),
       (bytes) => {

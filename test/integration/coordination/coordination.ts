@@ -1,6 +1,6 @@
 // Claims about elections, leases and roles, in virtual time. What takes several peers is played in a room of them
 // (test/sim/coordination-room.ts), what one machine decides by itself is asked of that machine.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { decode, encode } from '../../../lib/codec.ts';
 import { type CoordinationMessage, type Pulse, RELEASE_REASONS } from '../../../lib/protocol/coordination-messages.ts';
@@ -429,7 +429,7 @@ const candidate = fc.record({
 const someCandidates = fc.array(candidate, { minLength: 1, maxLength: 7 }).map((list): Candidate[] => list.map((one, i) => ({ ...one, peer: `p${i}` as PeerId })));
 
 t.test('who gets a role does not depend on the order in which candidates are known', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(
         someCandidates.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }), fc.array(fc.nat(all.length - 1), { minLength: ROLES.length, maxLength: ROLES.length }))),
@@ -445,7 +445,7 @@ t.test('who gets a role does not depend on the order in which candidates are kno
 });
 
 t.test('a role goes to one that may hold it, to a ready one if there is one, and of those to one of least load', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(someCandidates, fc.constantFrom(...ROLES), (all, role) => {
         const able = all.filter(({ roles }) => roles.includes(role));
@@ -578,7 +578,7 @@ t.test('a pause that is shorter than a lease costs nobody a role', async (t) => 
 const token = fc.record({ term: fc.nat(3), coordinator: fc.constantFrom('a', 'b', 'c').map((id) => id as PeerId), number: fc.nat(3) });
 
 t.test('the order of tokens is total: later terms before greater ids before later grants', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(token, token, token, (a, b, c) => {
         const sign = (x: FencingToken, y: FencingToken): number => Math.sign(compareTokens(x, y));
@@ -627,7 +627,7 @@ const message: fc.Arbitrary<CoordinationMessage> = fc.oneof(
 );
 
 t.test('what coordination says reads back as it was said', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(message, (said) => {
         const read = decodeMessage(encodeMessage(said));
@@ -650,7 +650,7 @@ const isRejected = (tuple: unknown[]): boolean => {
 
 t.test('a message with anything else in the place of a number, an id or a list, or that ends too early, is rejected', async (t) => {
   const senseless = fc.constantFrom<unknown>('a text', -1, 1.5, true, { a: 1 }, new Uint8Array(3), [[]], ['x', 1]);
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(message, fc.nat(), senseless, (said, place, garbage) => {
         const tuple = tupleOf(said);
@@ -670,7 +670,7 @@ t.test('a term above what can be counted is rejected, and a role of a version to
 });
 
 t.test('no bytes make the reader do anything but read or reject', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), (said, place, byte) => {
         const bytes = Uint8Array.from(encodeMessage(said));

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { type EpochId, idToBytes, type PeerId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
@@ -87,7 +87,7 @@ t.test('texts of stamps sort as stamps do, and lead back to them', async (t) => 
     epoch: fc.constantFrom('00'.repeat(8) as EpochId, 'ff'.repeat(8) as EpochId),
     seq: fc.oneof(fc.integer({ min: 1, max: 40 }), fc.maxSafeNat()),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(stamp, stamp, (a, b) => {
       const [one, two] = [stampToText(a), stampToText(b)];
       t.same(stampFromText(one), a);
@@ -109,7 +109,7 @@ t.test('whatever was written where, and by whichever way it came, all peers have
     fc.record({ kind: fc.constant('restart' as const), who: fc.nat(2) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { minLength: 12, maxLength: 25 }), async (actions) => {
+    fc.property(fc.array(action, { minLength: 12, maxLength: 25 }), async (actions) => {
       await t.test('a history', async (t) => {
         const peers = [await peer(t), await peer(t), await peer(t)] as const;
         for (const one of actions) {

@@ -2,7 +2,7 @@
 import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram';
 import { EventEmitter, once } from 'node:events';
 import type { NetworkInterfaceInfo } from 'node:os';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import multicastDns, { type MulticastDNS, type ResponsePacket } from 'multicast-dns';
 import t, { type Test } from 'tap';
 import { browseOnce } from '../../../discovery/browse-once.ts';
@@ -237,7 +237,7 @@ t.test('an instance name is one label of at most 63 bytes that ends in the peer,
   t.equal(instanceName({ name: ' \n', peer: idOf('c') }), '--cccccccc');
   t.equal(instanceName({ name: '', peer: idOf('c') }), 'peer-cccccccc');
   t.equal(hostName(idOf('d')), 'sp-dddddddd.local');
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (name) => {
         const label = instanceName({ name, peer: idOf('e') });
@@ -600,8 +600,8 @@ t.test('random and damaged packets are counted, and naming goes on', async (t) =
   a.browse();
   await found;
   spy.removeAllListeners('message');
-  const random = fc.sample(fc.uint8Array({ maxLength: 200 }), 100);
-  const damaged = fc.sample(fc.tuple(fc.nat(), fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 8 })), 400).map(([which, changes]) => {
+  const random = await fc.sample(fc.uint8Array({ maxLength: 200 }), { numRuns: 100 });
+  const damaged = (await fc.sample(fc.tuple(fc.nat(), fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 8 })), { numRuns: 400 })).map(([which, changes]) => {
     const copy = Buffer.from(packets[which % packets.length] as Buffer);
     for (const [where, value] of changes) copy[where % copy.length] = value;
     return copy;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FastifyReply } from 'fastify';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
@@ -29,7 +29,7 @@ t.test('a range header means what RFC 9110 says', async (t) => {
       first === undefined ? index >= bytes - (last as number) : index >= first && (last === undefined || index <= last),
     );
   const position = fc.option(fc.nat(40), { nil: undefined });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(30), position, position, (bytes, first, last) => {
       fc.pre(first !== undefined || last !== undefined);
       const want = wanted({ range: `bytes=${first ?? ''}-${last ?? ''}` }, { etag: '"e"', bytes });

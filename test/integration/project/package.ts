@@ -179,7 +179,7 @@ t.test('an old Node is told so in one sentence, at install and at start', async 
 t.test('npm install bundles the program and the web app without the compiler, and says so', async (t) => {
   const project = stubProject(t);
   project.write('package.json', readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  project.write('node_modules/typescript-7/bin/tsc', 'console.log("compiler")');
+  project.write('node_modules/typescript/bin/tsc', 'console.log("compiler")');
   project.write('node_modules/vite/bin/vite.js', 'console.log("web app")');
   project.write('scripts/bundle.mjs', 'console.log("program")');
   const { status, stdout, stderr } = project.run('prepare.mjs');

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
@@ -214,7 +214,7 @@ t.test('whatever happens: one thread at a time, no more than three failures in f
     fc.record({ kind: fc.constant('answered' as const), age: fc.nat(2), health: fc.constantFrom(HEALTHY, UNWELL) }),
     fc.record({ kind: fc.constant('died' as const), age: fc.nat(2), why: fc.constantFrom('threw', 'exited unexpectedly') }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(event, fc.oneof(fc.nat(3_000), fc.nat(200_000)), fc.nat(400))), (events) => {
       const world = new World();
       for (const [what, after, late] of events) {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { INTERNET_TIMEOUT_MS, STATION_STREAMS_MAX } from '../../../lib/limits.ts';
 import { Internet, type InternetOptions } from '../../../peer/internet/internet.ts';
@@ -61,7 +61,7 @@ t.test('titles and audio survive being split anywhere', async (t) => {
     Readable.from(
       Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) => bytes.subarray(i * size, (i + 1) * size)),
     );
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.oneof(fc.integer({ min: 7, max: 40 }), fc.integer({ min: 15_990, max: 16_040 })),
     async (size) => {
       const titles: string[] = [];

@@ -6,7 +6,7 @@ import { Duplex, PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import tls from 'node:tls';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { generateIdentity, type Identity } from '../../../lib/crypto/identity.ts';
@@ -101,7 +101,7 @@ t.test('frames come out as they went in, however the bytes were cut, by either w
     id: fc.nat(0xffff_ffff),
     body: fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.nat(BODY_BYTES_MAX).map((bytes) => new Uint8Array(bytes).fill(bytes))),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyFrame, { maxLength: 8 }), fc.array(fc.integer({ min: 1, max: 70_000 }), { minLength: 1, maxLength: 10 }), fc.boolean(), (frames, cuts, direct) => {
       const bytes = Buffer.concat(frames.flatMap(({ type, id, body }) => [frameHeader(type, id, body.length), body]));
       const read: Frame[] = [];
@@ -124,7 +124,7 @@ t.test('frames come out as they went in, however the bytes were cut, by either w
 });
 
 t.test('random bytes make a reader throw BAD_FRAME or wait, and nothing else', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 2_000 }), (bytes) => {
       const reader = new FrameReader({ bytesMax: HELLO_BYTES_MAX, onFrame: () => {} });
       try {

@@ -1,6 +1,6 @@
 // Views of the monitor on datagrams: machines, order, changes and rejections, on a screen and in lines.
 import { type Answer, encode } from 'dns-packet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { filterOf } from '../../../bin/monitor/filter.ts';
 import { type Entry, TrafficLog } from '../../../bin/monitor/traffic-log.ts';
@@ -488,7 +488,7 @@ t.test('text is broken between words, and never wider than its place', async (t)
   t.same(wrap('one two three', { width: 8, most: 3 }), ['one two', 'three']);
   t.same(wrap('one two three four', { width: 8, most: 2 }), ['one two', 'three f…']);
   t.same(wrap('one extraordinary', { width: 8, most: 3 }), ['one', 'extraor…'], 'a word wider than the line is cut');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme', maxLength: 60 }),
       fc.integer({ min: 2, max: 30 }),

@@ -1,5 +1,5 @@
 // What commands print fits the terminal, cannot command it, and keeps secrets out of logs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { messageJson } from '../../../bin/monitor/message-text.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
@@ -34,7 +34,7 @@ t.test('wide characters take two columns, marks none', async (t) => {
 });
 
 t.test('whatever the text, a fitted one is exactly as wide as asked', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), fc.integer({ min: 1, max: 40 }), (text, columns) => widthOf(fit(text, columns)) === columns),
     { numRuns: 2_000, seed: 3 },
   );

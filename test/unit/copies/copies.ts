@@ -1,5 +1,5 @@
 // Copies without a network: who fetches what, what may be dropped, when songs are looked at, what is fetched in which order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { COPIES_MAX, COPIES_QUEUED_MAX, HEALS_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -40,7 +40,7 @@ const world = fc.array(target, { maxLength: 8 }).chain((targets) =>
 );
 
 t.test('nobody is asked for more than it has room and slots for, for what it holds, or for more machines than wanted', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(world, ({ targets, songs, wanted }) => {
       const placed = place({ targets, songs, wanted });
       for (const [i, { roomBytes, slots }] of targets.entries()) {
@@ -56,7 +56,7 @@ t.test('nobody is asked for more than it has room and slots for, for what it hol
 });
 
 t.test('what only leaving machines hold goes first, then the most played; and a song waits for none that is less urgent', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(world, ({ targets, songs, wanted }) => {
       const placed = place({ targets, songs, wanted });
       const order = placed.map(({ song }) => songs[song] as Lacking);
@@ -89,7 +89,7 @@ t.test('of three songs with room for one each time, what leaves is first, then w
 t.test('music is spread by room and uptime: nobody gets more than its share and one song', async () => {
   const roomy = fc.record({ roomBytes: fc.integer({ min: 5_000 * MB, max: 50_000 * MB }), uptimeMs: fc.nat(30 * DAY_MS), slots: fc.constant(1_000) });
   const free = fc.array(fc.integer({ min: 1, max: 20 * MB }), { minLength: 1, maxLength: 80 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(roomy, { minLength: 2, maxLength: 6 }), free, (targets, sizes) => {
       const songs = sizes.map((bytes) => ({ bytes, plays: 0, machines: 1, leaving: false, except: [] }));
       const placed = place({ targets, songs, wanted: 2 });
@@ -106,7 +106,7 @@ t.test('music is spread by room and uptime: nobody gets more than its share and 
 });
 
 t.test('the same machines and songs are placed the same again', async () => {
-  fc.assert(fc.property(world, (given) => JSON.stringify(place(given)) === JSON.stringify(place(given))));
+  await fc.assert(fc.property(world, (given) => JSON.stringify(place(given)) === JSON.stringify(place(given))));
 });
 
 t.test('a page of songs fits a call to the service, with the answer, however many machines could not take them', async (t) => {
@@ -136,7 +136,7 @@ const judged = fc.record({
 });
 
 t.test('when all machines see the same, no song loses its last copy, whoever drops what it may in one moment', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(judged, ({ owners, copiers, bare, stay, leave, wanted, drops }) => {
       const lives = (peer: PeerId): boolean => stay.includes(peer);
       const stays = (peer: PeerId): boolean => lives(peer) && !leave.includes(peer);
@@ -158,7 +158,7 @@ t.test('when all machines see the same, no song loses its last copy, whoever dro
 t.test('who leaves is heard of by one machine after the other, and no song loses its last copy, also when who was told that it may go is gone', async (t) => {
   const views = fc.tuple(...peers.map(() => fc.subarray(peers)));
   let gone = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(judged, views, ({ owners, copiers, bare, stay, leave, wanted, drops }, heard) => {
       const lives = (peer: PeerId): boolean => stay.includes(peer);
       const knows = (self: PeerId, leaver: PeerId): boolean => (self === leaver ? leave : (heard[peers.indexOf(self)] as PeerId[])).includes(leaver) && leave.includes(leaver);

@@ -1,5 +1,5 @@
 // The rules of eviction. In the tables, computer b judges its copy.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { LAST_COPY_KEPT_MS } from '../../../lib/limits.ts';
@@ -131,5 +131,5 @@ t.test("no sequence of evictions takes a song's last copy, except as the trash a
     const mayGo = deleted !== null && deleted.ageMs >= LAST_COPY_KEPT_MS && !deleted.isLiked;
     return remaining.size > 0 || holders.copiers.length === 0 || mayGo;
   });
-  t.doesNotThrow(() => fc.assert(property, { numRuns: 1_000 }));
+  await t.resolves(fc.assert(property, { numRuns: 1_000 }));
 });

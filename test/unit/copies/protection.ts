@@ -1,5 +1,5 @@
 // The rule for protection, and what it lets a cache evict.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { reliableHolders } from '../../../peer/copies/holders/reliable.ts';
@@ -111,7 +111,7 @@ t.test('every spare that is asked for is then kept', async (t) => {
       isSpareNeeded(peer, { ...holders, copiers: [...holders.copiers, peer] }, present),
     ),
   );
-  t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
+  await t.resolves(fc.assert(property, { numRuns: 3_000 }));
 });
 
 t.test('a song stays protected if all computers evict their surplus at once', async (t) => {
@@ -119,7 +119,7 @@ t.test('a song stays protected if all computers evict their surplus at once', as
     const copiers = holders.copiers.filter((peer) => isSpareNeeded(peer, holders, present));
     return isProtected({ ...holders, copiers }, present) === isProtected(holders, present);
   });
-  t.doesNotThrow(() => fc.assert(property, { numRuns: 3_000 }));
+  await t.resolves(fc.assert(property, { numRuns: 3_000 }));
 });
 
 t.test('an original that may be a mount goes with its server', async (t) => {

@@ -1,5 +1,5 @@
 // Addresses as people type them, and the book of who may be reached where.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { type Address, formatAddress, isLoopback, isNowhere, parseAddress } from '../../../discovery/address.ts';
 import { ADDRESS_SOURCES, AddressBook, type AddressSource } from '../../../discovery/address-book.ts';
@@ -131,7 +131,7 @@ t.test('property: whatever is taken in, the book stays bounded, never holds ours
   const hosts = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain(), fc.string(), fc.constantFrom('localhost', '127.0.0.1', '0.0.0.0', '224.0.0.1'));
   const peers = fc.oneof(fc.constantFrom<string>(self, anna, bert), fc.string());
   const tuple = fc.oneof(fc.tuple(peers, hosts, fc.integer({ min: -1, max: 70_000 })), fc.anything());
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(fc.array(tuple, { maxLength: 80 }), fc.constantFrom<AddressSource>(...ADDRESS_SOURCES), (tuples, source) => {
         const book = new AddressBook({ self });

@@ -1,6 +1,6 @@
 // Which name the gateway has: what is claimed, kept, given up and taken over, by one machine and by several that share a LAN.
 import { EventEmitter } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MulticastDNS, ResponseOutgoingPacket } from 'multicast-dns';
 import t from 'tap';
 import { ANNOUNCE_AFTER_MS, HostName } from '../../../discovery/host-name.ts';
@@ -390,7 +390,7 @@ const addresses = fc.uniqueArray(fc.integer({ min: 1, max: 254 }).map((last) => 
 const weather = fc.record({ seed: fc.integer(), lossPercent: fc.integer({ min: 0, max: 80 }), goodFromMs: fc.integer({ min: 0, max: 40_000 }) });
 
 t.test('networks of one name that claim it at any moments, over any loss, end with the first names, and leave it at that', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, fc.array(fc.integer({ min: 0, max: 4_000 }), { minLength: 4, maxLength: 4 }), weather, (all, starts, conditions) => {
       const lan = new Lan(all.map((address, i) => ({ address, network: `home of ${address}`, startMs: starts[i] as number })), conditions);
       lan.run(600_000);
@@ -413,7 +413,7 @@ t.test('networks of one name that claim it at any moments, over any loss, end wi
 });
 
 t.test('of two networks that claim one name at once on a good LAN, the greater address keeps it and the smaller has gone within two seconds', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, (all) => {
       const plans = all.slice(0, 2).map((address) => ({ address, network: `home of ${address}`, startMs: 0 }));
       const lan = new Lan(plans, { seed: 1, lossPercent: 0, goodFromMs: 0 });
@@ -435,7 +435,7 @@ t.test('a second network that starts later takes a number without troubling the 
 });
 
 t.test('a name passes between members without any dispute, whatever is lost', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(weather, (conditions) => {
       const plans = [{ address: '10.0.0.1', network: 'one', startMs: 0 }, { address: '10.0.0.2', network: 'one', startMs: 5_000 }];
       const lan = new Lan(plans, conditions);

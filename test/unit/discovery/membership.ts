@@ -1,8 +1,8 @@
 // The membership machine: traces a person can read (test/transcripts/membership*.txt; UPDATE=1 writes them anew, to be
 // read in the diff), and properties over random worlds.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
-import t from 'tap';
+import * as fc from 'fast-check';
+import t, { type Test } from 'tap';
 import { createAwareness, raise, scoreAt } from '../../../discovery/awareness.ts';
 import {
   type Beat,
@@ -197,8 +197,8 @@ for (const name of transcripts) {
   });
 }
 
-const holds = <T>(t: { doesNotThrow(run: () => void): unknown }, property: fc.IProperty<T>, numRuns: number): void =>
-  void t.doesNotThrow(() => fc.assert(property, { numRuns: effort({ short: numRuns, long: 20 * numRuns }) }));
+const holds = <T>(t: Pick<Test, 'resolves'>, property: fc.Property<T>, numRuns: number): Promise<unknown> =>
+  t.resolves(fc.assert(property, { numRuns: effort({ short: numRuns, long: 20 * numRuns }) }));
 
 // --- several machines on one lossy network
 
@@ -425,7 +425,7 @@ t.test('who is quick is heard every 300 ms, and who becomes slow is taken for de
 });
 
 t.test('property: whatever asks to speak is said within 20 ms, and never sooner after the last', async (t) => {
-  holds(
+  await holds(
     t,
     fc.property(fc.array(fc.nat(60), { maxLength: 60 }), fc.boolean(), (gaps, quick) => {
       const driven = new Driven('a');
@@ -617,7 +617,7 @@ class Answering {
 t.test('property: a member that anybody hears at least once in four of its beats is never suspect, whomever it names, however we stall', async (t) => {
   const hearings = fc.array(fc.record({ gap: fc.integer({ min: 1, max: 99 }), how: fc.constantFrom('beat', 'pulse', 'vouched'), late: fc.integer({ min: 0, max: 100 }) }), { minLength: 5, maxLength: 40 });
   const disturbances = fc.array(fc.record({ at: fc.nat(30_000), kind: fc.constantFrom('stalled', 'interfaces', 'speak') }));
-  holds(
+  await holds(
     t,
     fc.property(periods, hearings, disturbances, (everyMs, list, others) => {
       const driven = new Driven('a');
@@ -651,7 +651,7 @@ t.test('property: a member that anybody hears at least once in four of its beats
 
 t.test('property: whoever answers within 300 ms is never dead, whatever others say of it and whichever streams end', async (t) => {
   const talk = fc.array(fc.record({ wait: fc.nat(1_500), kind: fc.constantFrom('doubted', 'closed', 'stalled', 'vouched') }), { maxLength: 20 });
-  holds(
+  await holds(
     t,
     fc.property(fc.integer({ min: 300, max: 2_000 }), fc.integer({ min: 1, max: 300 }), talk, (everyMs, answerMs, list) => {
       const world = new Answering(answerMs);
@@ -675,7 +675,7 @@ t.test('property: whoever answers within 300 ms is never dead, whatever others s
 
 t.test('property: who was away finds nobody dead before four of its beats have passed since, whatever others say and whichever streams end', async (t) => {
   const talk = fc.array(fc.record({ wait: fc.nat(2_000), kind: fc.constantFrom('doubted', 'closed') }), { maxLength: 4 });
-  holds(
+  await holds(
     t,
     fc.property(periods, fc.nat(30_000), fc.integer({ min: 3_000, max: 3_600_000 }), fc.boolean(), fc.boolean(), talk, (everyMs, before, sleepMs, isTold, othersToo, list) => {
       const driven = new Driven('a');
@@ -712,7 +712,7 @@ t.test('property: nobody is silent for longer than the period that he last said 
     fc.record({ wait: fc.nat(3_000), kind: fc.constantFrom('quick', 'slow', 'speak', 'interfaces', 'join', 'leave'), who: fc.nat(60) }),
     { maxLength: 40 },
   );
-  holds(
+  await holds(
     t,
     fc.property(fc.nat(60), events, (count, list) => {
       const driven = new Driven('a');
@@ -748,7 +748,7 @@ t.test('property: nobody is silent for longer than the period that he last said 
 });
 
 t.test('property: a member that falls silent is dead within four beats, twice 3 s and a verdict of when we last were away', async (t) => {
-  holds(
+  await holds(
     t,
     fc.property(periods, fc.array(fc.integer({ min: 0, max: 40_000 }), { maxLength: 60 }), fc.boolean(), (everyMs, stalls, othersToo) => {
       const driven = new Driven('a');
@@ -804,7 +804,7 @@ t.test('property: no order of inputs throws, revives by hearsay who left or is g
         return { kind: one.kind, now };
     }
   };
-  holds(
+  await holds(
     t,
     fc.property(fc.array(inputs, { maxLength: 60 }), (list) => {
       const driven = new Driven('a');

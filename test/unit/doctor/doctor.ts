@@ -1,5 +1,5 @@
 // Findings of `doctor` from evidence alone. Real faults in a real network are in test/lab/scenarios/doctor.ts.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pc from 'picocolors';
 import t from 'tap';
 import { multicastBlocked, nobodyAnswers } from '../../../peer/doctor/faults-between.ts';
@@ -324,7 +324,7 @@ t.test('a sample of a network lies in both of its halves, and is never the own a
   t.same(sampleHosts(wifi), ['192.168.1.1', '192.168.1.254']);
   t.same(sampleHosts({ ...wifi, address: '192.168.1.1' }), ['192.168.1.254']);
   t.same(sampleHosts({ ...wifi, netmask: '255.255.255.255' }), []);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), fc.integer({ min: 0, max: 32 }), (number, bits) => {
       const text = (value: number): string =>
         [24, 16, 8, 0].map((shift) => Math.floor(value / 2 ** shift) % 256).join('.');
@@ -366,7 +366,7 @@ t.test('an answer to a probe is never longer than the question', async () => {
   const answers = new ProbeAnswers();
   const sender = randomId<PeerId>();
   let answered = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(1_100),
       fc.constantFrom('multicast', 'unicast'),

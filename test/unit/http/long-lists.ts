@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import fastify, { type FastifyReply } from 'fastify';
 import t, { type Test } from 'tap';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
@@ -41,7 +41,7 @@ t.test('lazy lists and long arrays are written like any array, whichever items a
     name: fc.string({ unit: 'binary' }),
   });
   await fc.assert(
-    fc.asyncProperty(lists, async ({ length, keptEvery, name }) => {
+    fc.property(lists, async ({ length, keptEvery, name }) => {
       const itemsOf = (some: readonly number[]): object[] =>
         some.filter((i) => (i + 1) % keptEvery === 0).map((id) => ({ id, name, text: LINE, genres: [{ name }] }));
       const around = (song: unknown) => ({ result: { none: undefined, song, count: length, id: numbers(length) } });

@@ -1,5 +1,5 @@
 // Dates as music apps get them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { toSubsonicDate } from '../../../peer/http/subsonic/format/date.ts';
 
@@ -10,7 +10,7 @@ t.test('a date is written exactly as toISOString writes it', async (t) => {
     t.equal(toSubsonicDate(ms), new Date(ms).toISOString());
   const isSame = (ms: number): boolean => toSubsonicDate(ms) === new Date(ms).toISOString();
   // There are more runs than cached days.
-  fc.assert(fc.property(fc.noBias(fc.integer({ min: 0, max: YEAR_10000 - 1 })), isSame), { numRuns: 10_000 });
+  await fc.assert(fc.property(fc.noBias(fc.integer({ min: 0, max: YEAR_10000 - 1 })), isSame), { numRuns: 10_000 });
 });
 
 t.test('a year that apps cannot parse becomes 1970', async (t) => {

@@ -1,7 +1,7 @@
 // The `path` under which music apps save a song.
 import assert from 'node:assert/strict';
 import { posix, win32 } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { pathOf } from '../../../storage/library/tag-path.ts';
 
@@ -14,7 +14,7 @@ t.test('ordinary punctuation stays in the path', async (t) => {
 t.test('no tag leads out of the download folder, on any system', async (t) => {
   t.equal(pathOf({ ...SONG, artist: '..', album: '.. ', title: '..\\a', track: 0 }), '_/_/.._a.flac');
   const name = fc.string({ unit: fc.constantFrom('..', '.', ' ', '/', '\\', 'C:', '~', '\0', 'a'), maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ artist: name, album: name, title: name, suffix: name }), (tags) => {
       const path = pathOf({ ...tags, disc: 0, track: 0 });
       assert.doesNotMatch(path, /^~|\0/);

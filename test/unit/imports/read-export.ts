@@ -184,3 +184,7 @@ await t.test('brackets and quotes in titles, and long files of small entries, ar
   const tracks = dict(Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [i, track])));
   t.equal((await read('Library.xml', `<plist>${dict({ Tracks: tracks })}</plist>`)).length, 5_000);
 });
+
+t.test('an iTunes library may start with a blank line', async (t) => {
+  t.same(await read('Library.xml', `\n${library}`), await read('Library.xml', library));
+});

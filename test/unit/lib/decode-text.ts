@@ -1,6 +1,6 @@
 // Folders of invented albums, written in the code pages of their countries as old taggers did.
 import { createRequire } from 'node:module';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { CODE_PAGES, type CodePage, codePageNamed } from '../../../lib/text/code-pages.ts';
 import { type DecodeHints, decoderFor, readText, readZipPaths } from '../../../lib/text/decode.ts';
@@ -213,7 +213,7 @@ t.test('stored text decides the code page, until the user names another', async 
 t.test('no bytes make it throw', async (t) => {
   const albums = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 4 });
   const read = (texts: Uint8Array[]): void => void [readAlbum(texts), texts.map((text) => readText(text))];
-  t.doesNotThrow(() => fc.assert(fc.property(albums, read), { numRuns: 100, seed: 1 }));
+  await t.resolves(fc.assert(fc.property(albums, read), { numRuns: 100, seed: 1 }));
 });
 
 t.test('a page is known by the names that people type', (t) => {

@@ -1,5 +1,5 @@
 // What a register says of a file beyond its tags: whole on the wire, within its bounds, and readable for older peers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { decode } from '../../../lib/codec.ts';
 import { type FileDetails, ARTIST_PICTURE_PLACES, GUESSABLE, NO_DETAILS } from '../../../lib/music/file-details.ts';
@@ -80,7 +80,7 @@ const details: fc.Arbitrary<FileDetails> = record({
 const received = (file: FileDescription): FileDescription => decodeHolding(file, encodeHolding(file));
 
 t.test('details arrive as they were sent', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(details, (sent) => {
       t.strictSame(received({ ...describeFile(), details: sent }).details, sent);
     }),

@@ -1,5 +1,5 @@
 // Identities, network codes and passphrases, and which keys are taken during a rotation.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { appPasswordsOf } from '../../../lib/crypto/app-password.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -34,8 +34,8 @@ t.test('an identity comes back from its file as the same peer', async (t) => {
 });
 
 t.test('whatever bytes are called a public key and a signature, checking them does not throw', async () => {
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ maxLength: 70 }), (key, signature) => !isSignature(key, Buffer.from('x'), signature)));
-  fc.assert(fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.uint8Array({ minLength: 64, maxLength: 64 }), (key, signature) => typeof isSignature(key, Buffer.from('x'), signature) === 'boolean'));
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ maxLength: 70 }), (key, signature) => !isSignature(key, Buffer.from('x'), signature)));
+  await fc.assert(fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.uint8Array({ minLength: 64, maxLength: 64 }), (key, signature) => typeof isSignature(key, Buffer.from('x'), signature) === 'boolean'));
 });
 
 t.test('every 16 bits are one word, and back', async (t) => {
@@ -50,7 +50,7 @@ t.test('every 16 bits are one word, and back', async (t) => {
 });
 
 t.test('a code brings name and key of its network, whatever its case and separators', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(anyKey, fc.constantFrom('home', 'cottage', 'flat-3'), fc.constantFrom('-', ' ', '', '.', '\n', ' - '), fc.boolean(), (key, name, separator, loud) => {
       const [, prefix = '', words] = /^(.*:)?(.*)$/.exec(codeOf(networkOf(name, key))) as RegExpExecArray;
       const typed = ` ${prefix}${(words as string).split('-').join(separator)} `;
@@ -63,7 +63,7 @@ t.test('a code brings name and key of its network, whatever its case and separat
 t.test('a code with one wrong letter is refused, and its word is named in at least 96 of 100 cases', async (t) => {
   let named = 0;
   const runs = 300;
-  fc.assert(
+  await fc.assert(
     fc.property(anyKey, fc.nat(8), fc.nat(50), (key, at, which) => {
       const words = codeOf(networkOf('home', key)).split('-');
       const slips = [...neighbours(words[at] as string)];
@@ -87,7 +87,7 @@ t.test('what is wrong with a code is said in words', async (t) => {
 });
 
 t.test('no text makes a code throw anything but BAD_CODE', async () => {
-  fc.assert(fc.property(fc.string(), (text) => problemOf(text) !== ''));
+  await fc.assert(fc.property(fc.string(), (text) => problemOf(text) !== ''));
 });
 
 t.test('a passphrase and a name lead to one key everywhere', async (t) => {

@@ -1,7 +1,7 @@
 // Paths whose names are no UTF-8, as text and back.
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/system/path-bytes.ts';
 import { systemClock } from '../../../lib/time.ts';
@@ -13,12 +13,12 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
 import { SOON_MS } from '../../lab/until.ts';
 
-t.test('every path comes back exactly, and one in UTF-8 is left as it is', (t) => {
+t.test('every path comes back exactly, and one in UTF-8 is left as it is', async (t) => {
   const piece = fc.oneof(
     fc.uint8Array({ maxLength: 4 }),
     fc.constantFrom('/', 'Björn', '\uef80', '\uefff', '\ufffd', '🎵').map((text) => Buffer.from(text)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const bytes = Buffer.concat(pieces);
       const text = pathFromBytes(bytes);
@@ -28,7 +28,6 @@ t.test('every path comes back exactly, and one in UTF-8 is left as it is', (t) =
   );
   t.equal(pathFromBytes(Buffer.from('/Björn/🎵\ufffd.mp3')), '/Björn/🎵\ufffd.mp3');
   t.equal(pathOnDisk('/Björn/🎵\ufffd.mp3'), '/Björn/🎵\ufffd.mp3');
-  t.end();
 });
 
 t.test('people read a name in Latin-1 as it was meant', (t) => {

@@ -1,5 +1,5 @@
 // Sealed datagrams, and the proof that a boot lives: what opens, what is dropped and counted, and what is believed.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { CHALLENGE_PADDING_BYTES, type Challenge, NONCE_BYTES, type Proof } from '../../../lib/protocol/boot-messages.ts';
 import { encode } from '../../../lib/codec.ts';
@@ -26,7 +26,7 @@ const outcome = (opener: Opener, datagram: Uint8Array): string => {
 
 t.test('what was sealed opens, with who sealed it, and 61 bytes longer', async (t) => {
   t.equal(SEAL_BYTES, 61);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: PAYLOAD_BYTES_MAX }), (payload) => {
       const sealer = newSealer();
       const datagram = sealer.seal(payload);
@@ -86,8 +86,8 @@ t.test('the header of a foreign datagram says which network its sender is in', a
 t.test('no bytes make an opener throw', async () => {
   const opener = new Opener({ keys: ring() });
   const genuine = newSealer().seal(Buffer.from('payload'));
-  fc.assert(fc.property(fc.uint8Array({ maxLength: DATAGRAM_BYTES_MAX + 10 }), (bytes) => opener.open(bytes).kind === 'dropped'));
-  fc.assert(
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: DATAGRAM_BYTES_MAX + 10 }), (bytes) => opener.open(bytes).kind === 'dropped'));
+  await fc.assert(
     fc.property(fc.nat(genuine.length), fc.uint8Array({ maxLength: 60 }), (keep, rest) => {
       const datagram = Buffer.concat([genuine.subarray(0, keep), rest]);
       return Buffer.compare(datagram, genuine) === 0 || opener.open(datagram).kind === 'dropped';
@@ -96,7 +96,7 @@ t.test('no bytes make an opener throw', async () => {
 });
 
 t.test('a replay window takes each counter once, in any order within its width', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fc.nat(3000), fc.nat(2 ** 40)), { maxLength: 200 }), (offsets) => {
       const window = new ReplayWindow();
       const taken = new Set<number>();

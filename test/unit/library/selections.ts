@@ -1,5 +1,5 @@
 // Cached lists of albums, artists and songs: they match a plain filter, and follow changes of the library.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { mix } from '../../../lib/mix.ts';
 import { toArtistJson } from '../../../peer/library/album-json.ts';
@@ -114,7 +114,7 @@ t.test('the index of words finds exactly the names that have a word starting wit
   const word = fc.string({ unit: fc.constantFrom(...'bcж7'), minLength: 1, maxLength: 3 });
   const text = fc.array(word, { minLength: 1, maxLength: 3 }).map((words) => words.join(' '));
   let hits = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { maxLength: 40, size: 'max' }), text, (texts, query) => {
       const things = texts.map((name) => ({ name, words: findableWords(name) }));
       const expected = things.filter(({ words }) => query.split(' ').every((typed) => words.includes(` ${typed}`)));

@@ -1,5 +1,5 @@
 // Track and album gains from a mix of tags and measurements.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { Loudness } from '../../../lib/music/file-details.ts';
 import {
@@ -93,7 +93,7 @@ t.test("histograms give an album's gain within 0.5 dB", async (t) => {
     const [exact, ours] = [songs.flat(), stored].map((levels) => albumLoudnessOf(levels, 1)?.gainDb ?? NaN);
     return Math.abs((exact as number) - (ours as number)) <= 0.5;
   };
-  t.doesNotThrow(() => fc.assert(fc.property(fc.array(song, { minLength: 1, maxLength: 12 }), isClose)));
+  await t.resolves(fc.assert(fc.property(fc.array(song, { minLength: 1, maxLength: 12 }), isClose)));
 });
 
 t.test('tags without peaks keep their gains, and an album gets the peak of its loudest song', async (t) => {

@@ -1,5 +1,5 @@
 // Edits of one queue on one computer: what they do, and what they cost.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
@@ -114,7 +114,7 @@ t.test('what is stored is what the edits produce', async (t) => {
     b: fc.nat(30),
     isAdded: fc.boolean(),
   });
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+  const property = fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
     const { update, queue } = annasQueue(t);
     await update({ songs: songs('abcdef'), shuffle: true });
     for (const [i, { kind, a, b, isAdded }] of steps.entries()) {

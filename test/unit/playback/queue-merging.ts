@@ -1,5 +1,5 @@
 // One queue on several computers: concurrent edits, years of use, and older versions that see only a window.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
@@ -126,7 +126,7 @@ t.test('three devices edit one queue across partitions: no addition is lost, and
     a: fc.nat(50),
     b: fc.nat(50),
   });
-  const property = fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
     const all = ['a', 'b', 'c'].map(computer);
     await all[0]!.update({ songs: songs('abcdef'), playing: true });
     sync(...all);

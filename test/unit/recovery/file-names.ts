@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { safeName } from '../../../peer/recovery/file-names.ts';
 import { trials } from '../../fixtures/effort.ts';
@@ -31,7 +31,7 @@ t.test('any text becomes one short, visible path segment', async (t) => {
     /^[^.\s]/.test(name) &&
     /[^.\s]$/.test(name) &&
     !/[<>:"/\\|?*\p{Cc}]|^con(\.|$)/iu.test(name);
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(text, (tag) => isSafe(safeName(tag, 'Untitled'))),
       { seed: 41, numRuns: trials(1_000) },

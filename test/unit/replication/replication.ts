@@ -4,7 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { codeOf } from '../../../lib/errors.ts';
 import { type EpochId, type NetworkId, type PeerId, randomEpochId, randomId } from '../../../lib/ids.ts';
@@ -188,7 +188,7 @@ t.test('equal digests mean equal winners: whatever the order, the sync paths and
     fc.record({ kind: fc.constant('restart' as const), who: fc.nat(2) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 25 }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 25 }), async (actions) => {
       await t.test('a history', async (t) => {
         const peers = [await peer(t), await peer(t), await peer(t)] as const;
         const at = (i: number): Disk => peers[i] as Disk;
@@ -295,7 +295,7 @@ t.test('operations survive the wire, and nothing malformed passes it', async (t)
     const bytes = send([{ ...operation, ...change }]);
     t.throws(() => decodeMessage(bytes), { code: 'BAD_OPERATION' }, JSON.stringify(change));
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       try {
         decodeMessage(bytes);

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, open, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { codeOf } from '../../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
@@ -183,7 +183,7 @@ t.test('whatever rots in the cache, while it is open or before it starts, no wro
   let run = 0;
   let healed = 0;
   await fc.assert(
-    fc.asyncProperty(fc.array(anywhere, { minLength: 1, maxLength: 6 }), fc.array(fc.nat(5_000), { maxLength: 2 }), fc.boolean(), async (places, edgePlaces, restarted) => {
+    fc.property(fc.array(anywhere, { minLength: 1, maxLength: 6 }), fc.array(fc.nat(5_000), { maxLength: 2 }), fc.boolean(), async (places, edgePlaces, restarted) => {
       const machine = await Machine.make(t, join(root, String((run += 1))));
       await fillCache(machine.cache, song);
       await machine.cache.keepEdges(song.payload, edges.file, edges);

@@ -1,5 +1,5 @@
 // The renderer output against slow devices, in virtual time.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import assert from 'node:assert/strict';
 import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -68,33 +68,27 @@ const slowDevice = fc.record({
 
 t.test('on any slow device, the chosen song plays and none is skipped', async (t) => {
   const action = fc.constantFrom('nothing', 'choose', 'pause', 'seek');
-  const property = fc.asyncProperty(
-    slowDevice,
-    action,
-    upTo(45_000),
-    upTo(80_000),
-    async (quirks, action, atMs, forMs) => {
-      const { clock, device, output, problems, play, completed, waiting } = start(quirks);
-      play(...(action === 'choose' ? ['x', 'y'] : ['a', 'b', 'c']));
+  const property = fc.property(slowDevice, action, upTo(45_000), upTo(80_000), async (quirks, action, atMs, forMs) => {
+    const { clock, device, output, problems, play, completed, waiting } = start(quirks);
+    play(...(action === 'choose' ? ['x', 'y'] : ['a', 'b', 'c']));
+    await clock.advance(0);
+    await clock.advance(atMs);
+    if (action === 'choose') play('a', 'b', 'c');
+    if (action === 'seek') output.seek(20);
+    if (action === 'pause') {
+      output.pause();
       await clock.advance(0);
-      await clock.advance(atMs);
-      if (action === 'choose') play('a', 'b', 'c');
-      if (action === 'seek') output.seek(20);
-      if (action === 'pause') {
-        output.pause();
-        await clock.advance(0);
-        await clock.advance(forMs);
-        if (forMs > 55_000) assert.notEqual(device.state, 'playing');
-        output.resume();
-      }
-      while (waiting().length > 0 && clock.now() < 900_000) await clock.advance(10_000);
-      assert.deepEqual(problems, []);
-      assert.deepEqual(
-        completed().filter((id) => id !== 'x'),
-        ['a', 'b', 'c'],
-      );
-    },
-  );
+      await clock.advance(forMs);
+      if (forMs > 55_000) assert.notEqual(device.state, 'playing');
+      output.resume();
+    }
+    while (waiting().length > 0 && clock.now() < 900_000) await clock.advance(10_000);
+    assert.deepEqual(problems, []);
+    assert.deepEqual(
+      completed().filter((id) => id !== 'x'),
+      ['a', 'b', 'c'],
+    );
+  });
   await t.resolves(fc.assert(property, { numRuns: effort({ short: 25, long: 5_000 }) }));
 });
 

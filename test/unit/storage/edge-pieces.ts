@@ -1,6 +1,6 @@
 // Pieces of an edge: read through once however many are asked for, and none of them wrong, whenever the disk rots.
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { sha256 } from '../../../lib/music/content.ts';
 import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -25,7 +25,7 @@ function disk(bytes: number) {
 
 t.test('pieces from any offset are exact, and end where a piece ends', async (t) => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 3 * PIECE_BYTES_MAX }), fc.array(fc.nat(3 * PIECE_BYTES_MAX + 9), { maxLength: 5 }), async (bytes, offsets) => {
+    fc.property(fc.integer({ min: 0, max: 3 * PIECE_BYTES_MAX }), fc.array(fc.nat(3 * PIECE_BYTES_MAX + 9), { maxLength: 5 }), async (bytes, offsets) => {
       const { was, edge } = disk(bytes);
       const pieces = new EdgePieces();
       for (const offset of [0, ...offsets]) {

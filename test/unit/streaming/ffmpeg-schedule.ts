@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { FFMPEG_WAIT_MS_MAX } from '../../../lib/limits.ts';
 import {
@@ -104,7 +104,7 @@ t.test('whatever else runs, a listener who is running low continues and the proc
     const { released } = schedule([...runs, low], { cores: 1, processes }, 0);
     return released.includes(low) && released.filter(({ hasProcess }) => !hasProcess).length <= freeProcesses;
   });
-  t.doesNotThrow(() => fc.assert(property, { seed: 82, numRuns: 500 }));
+  await t.resolves(fc.assert(property, { seed: 82, numRuns: 500 }));
 });
 
 t.test('without a free process, a listener is refused after a while and a download keeps waiting', async (t) => {

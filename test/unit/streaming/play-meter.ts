@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type SongId } from '../../../lib/ids.ts';
@@ -46,7 +46,7 @@ const partsOf = (part: { waitMs: fc.Arbitrary<number>; soundMs: fc.Arbitrary<num
 
 t.test('the silence in sum is the longest that a part was behind what had been given before it', async (t) => {
   let stalled = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(partsOf({ waitMs: ms(400), soundMs: ms(300, 1), takeMs: fc.constant(0) }), (parts) => {
       const { firstMs, stalls } = hear(parts);
       // a player that never stopped would need part k when all sound before it is over; it is late by the most that any is
@@ -67,7 +67,7 @@ t.test('the silence in sum is the longest that a part was behind what had been g
 });
 
 t.test('a reader that is always ahead never stalls', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(partsOf({ waitMs: ms(100), soundMs: ms(300, 1), takeMs: ms(100) }), (shares) => {
       // waiting and taking are shares of what the player still has
       let ahead = PLAYER_START_MS;
@@ -85,7 +85,7 @@ t.test('a reader that is always ahead never stalls', async () => {
 });
 
 t.test('however long a player takes its time, that is no stall', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(partsOf({ waitMs: ms(100), soundMs: ms(300, 1), takeMs: ms(1_000_000) }), (shares) => {
       // it is given the next part before it can have played the one that it has just taken
       const parts = shares.map((part, k) => ({ ...part, waitMs: ((shares[k - 1]?.soundMs ?? 100) * part.waitMs) / 100 }));
@@ -123,7 +123,7 @@ t.test('where nothing says how fast a song plays, nothing stalls', async (t) => 
 
 t.test('the times to the first byte are those of the last thousand plays, the histogram is of all', async (t) => {
   t.same(new ExchangeStats().recentFirstByteMs, { p50: null, p99: null });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.double({ min: 0, max: 20_000, noNaN: true }), { minLength: 1, maxLength: 2_500, size: 'max' }), (times) => {
       const stats = new ExchangeStats();
       for (const time of times) stats.firstByte(time);

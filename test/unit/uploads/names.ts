@@ -3,7 +3,7 @@ import { symlinkSync } from 'node:fs';
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { Examined } from '../../../peer/features/uploads/examine.ts';
 import { layOut } from '../../../peer/features/uploads/layout.ts';
@@ -39,7 +39,7 @@ function assertValid(paths: readonly string[], depth: number): void {
 t.test('any tags and entry names give distinct paths that stay in the inbox and are valid on Windows', async (t) => {
   const root = t.testdir();
   const file = fc.record({ path: text, artist: text, album: text, title: text, track: fc.nat(1) });
-  const property = fc.asyncProperty(fc.array(file, { maxLength: 4 }), async (some) => {
+  const property = fc.property(fc.array(file, { maxLength: 4 }), async (some) => {
     const files = [...some, ...some.map((one) => ({ ...one, title: one.title.toUpperCase() }))];
     const staged = stagedPaths(files.map(({ path }) => path));
     assertValid(staged, 2);

@@ -1,5 +1,5 @@
 // Sorting a whole playlist against a plain model: the list becomes what was wanted, with the fewest moves.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import type { ItemId, SongId } from '../../../lib/ids.ts';
 import { arrange, type Arrangement, type PlacedSong } from '../../../peer/user-data/playlists/reorder.ts';
@@ -40,7 +40,7 @@ const inCommon = ([a, ...as]: readonly SongId[], b: readonly SongId[]): number =
 };
 
 t.test('the list becomes the wanted one, and every song that stays keeps its item', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(songs, fc.array(fc.nat(12), { maxLength: 4 }), songs, (held, equal, wanted) => {
       const items = listOf(held, equal);
       const arrangement = arrange(items, wanted);
@@ -58,7 +58,7 @@ t.test('the list becomes the wanted one, and every song that stays keeps its ite
 });
 
 t.test('as few songs move as possible', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(different, different, (held, wanted) => {
       const { moved } = arrange(listOf(held), wanted);
       return moved.size === held.filter((song) => wanted.includes(song)).length - inCommon(held, wanted);
@@ -74,7 +74,7 @@ t.test('as few songs move as possible', async (t) => {
 });
 
 t.test('two people who sort one list at once leave every song in it once', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(
       different.chain((held) =>
         fc.tuple(

@@ -1,6 +1,6 @@
 // Bulk edits and long histories cost few reads, and show the same as reading everything again.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
@@ -53,7 +53,7 @@ t.test('a change that arrives late is merged with what other computers wrote, as
     next: fc.constantFrom('go on', 'wait', 'restart'),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(write, { maxLength: 20 }), async (writes) => {
+    fc.property(fc.array(write, { maxLength: 20 }), async (writes) => {
       const { people, store } = open();
       for (const { song, next, ...written } of writes) {
         people.refresh(store.apply([operationOf({ ...written, key: starKey(song) })]));

@@ -1,5 +1,5 @@
 // Plays that arrive in bulk, as in a restore or a join: what they cost, and that they count as in a full read.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import type { PeerId, PlayId, SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
@@ -116,7 +116,7 @@ t.test('new, repeated, overwritten, deleted and cleared plays count as in a full
     })),
   );
   const steps = fc.array(fc.tuple(fc.constantFrom(HERE, OTHER), change, fc.boolean()), { maxLength: 25, size: 'max' });
-  const property = fc.asyncProperty(steps, async (all) => {
+  const property = fc.property(steps, async (all) => {
     const store = new Registers();
     const people = start({ store });
     for (const [i, [origin, written, waits]] of all.entries()) {

@@ -1,7 +1,7 @@
 // What people make: that values survive the way into a key and back, that every peer merges the same registers into the same view,
 // and that the index kept step by step is the one built at once.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import {
@@ -220,7 +220,7 @@ const anyName = anyText.filter((text) => {
 });
 
 t.test('every profile has one form in keys, which is read back, parts no key and fits', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(anyName, (text) => {
       const { profile } = profileNamed(text);
       const again = profileNamed(profile);
@@ -356,7 +356,7 @@ t.test('values are read back with what a newer version added, and junk is refuse
 // --- positions
 
 t.test('wherever something is put, it stands there, also between equals', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.record({ at: fc.nat(30), count: fc.integer({ min: 1, max: 4 }), twin: fc.boolean() }), {
         maxLength: 40,
@@ -534,7 +534,7 @@ const stamped = (writes: readonly Omit<Written, 'lamport'>[]): Operation[] =>
 t.test('the index that follows every change is the one that is built from the registers at once', async (t) => {
   let shown = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(
         fc.record({
           writes: fc.array(anyWrite, { minLength: 1, maxLength: 6 }),
@@ -568,7 +568,7 @@ t.test('the index that follows every change is the one that is built from the re
 
 t.test('peers that got the same operations, in whatever order, show the same', async (t) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(anyWrite, { maxLength: 40 }), fc.gen(), async (writes, gen) => {
+    fc.property(fc.array(anyWrite, { maxLength: 40 }), fc.gen(), async (writes, gen) => {
       const operations = stamped(writes);
       const [one, other] = [new Registers(), new Registers({ rowsAtOnce: 3 })];
       one.apply(operations);
@@ -580,7 +580,7 @@ t.test('peers that got the same operations, in whatever order, show the same', a
 });
 
 t.test('a merge does not mind in which order the winners lie', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyWrite, { minLength: 1, maxLength: 20 }), fc.gen(), (writes, gen) => {
       const store = new Registers();
       const operations = stamped(writes);
@@ -648,7 +648,7 @@ t.test('of playlists with one name the first-born keeps it, and no shown name is
     name: fc.constantFrom('a', 'A', 'a-2', 'a-3', 'a-2-2', 'b'),
     born: fc.integer({ min: 1, max: 4 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(playlist, { maxLength: 12 }), (some) => {
       const all = some.map((one, i) => ({ ...one, id: playlistId((i % 16).toString(16)) }));
       const shown = shownNames(all);

@@ -1,6 +1,6 @@
 // Playlist files as programs save them, and our own. Every file is made here.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
@@ -395,7 +395,7 @@ t.test('whatever people call their songs, none becomes another line', async () =
     { path: text, title: text, artist: text, album: text, durationMs: fc.nat(9).map((seconds) => seconds * 1_000) },
     { requiredKeys: ['title'] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { maxLength: 5 }), (entries) => {
       const once = read(writeM3u8({ name: 'a', entries })).entries;
       for (const field of ['title', 'artist'] as const) {

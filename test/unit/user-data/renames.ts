@@ -1,5 +1,5 @@
 // Renames that computers make while they can't reach each other.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { PROFILE_NAMES_MAX } from '../../../lib/limits.ts';
@@ -79,7 +79,7 @@ t.test('a renamed profile gets an account under its current name only', async (t
 t.test('after any renames on separated computers, all agree, and every name means one person', async (t) => {
   const name = fc.constantFrom('Ann', 'Ben', 'Cat', 'Dov', 'Eli');
   const step = fc.tuple(fc.constantFrom('create', 'rename', 'rename', 'rename', 'sync'), fc.nat(2), name, name);
-  const property = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 20 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 6, maxLength: 20 }), async (steps) => {
     const all = ['a', 'b', 'c'].map(computer);
     const created = new Set<string>();
     for (const [action, index, from, to] of steps) {

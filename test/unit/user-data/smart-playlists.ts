@@ -1,6 +1,6 @@
 // Smart playlists: that rules survive storage and typing, which songs they find, and that machines list them alike.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { decode, encode } from '../../../lib/codec.ts';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
@@ -326,7 +326,7 @@ const rules = fc
   .filter((each) => encode(each).byteLength <= SMART_RULES_BYTES_MAX);
 
 t.test('all rules survive CBOR and JSON', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(rules, (each) => {
       assert.deepEqual(decodeRules(decode(encode(each), { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' })), each);
       assert.deepEqual(decodeRules(JSON.parse(JSON.stringify(each))), each);
@@ -448,11 +448,11 @@ t.test('each rule says how many songs it leaves, and in a group of alternatives 
 // --- rules as words
 
 t.test('every rule and every order can be typed again as it is written', async () => {
-  fc.assert(
+  await fc.assert(
     fc.property(condition, (each) => assert.deepEqual(parseCondition(conditionWords(each)), each)),
     { numRuns: trials(1_000) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(order, { minLength: 1, maxLength: 3 }), (orders) =>
       assert.deepEqual(parseOrder(orderWords(orders as unknown as Rules['order'])), orders),
     ),
@@ -688,7 +688,7 @@ t.test('a Navidrome file with deep nesting or objects in odd places is refused a
 
 t.test('what is written for Navidrome gives the same rules when it is read', async (t) => {
   const isKnownThere = (each: Rules): boolean => !/"skips"|"files"|"by":"clean"/.test(JSON.stringify(each));
-  fc.assert(
+  await fc.assert(
     fc.property(rules.filter(isKnownThere), (each) =>
       assert.deepEqual(readNsp(Buffer.from(toNsp(each, 'Quay'))), { name: 'Quay', comment: '', rules: each }),
     ),

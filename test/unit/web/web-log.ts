@@ -1,5 +1,5 @@
 // The log of the web app: sentences of events, lists that follow what happens, and notices that come once.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { trials } from '../../fixtures/effort.ts';
 import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
@@ -181,7 +181,7 @@ t.test('an open log shows what the house has, whatever comes late or is replaced
   const { placeOf } = await webModule('widgets/log/place.ts');
   const change = fc.record({ lateBy: fc.nat(40), key: fc.nat(300), isRead: fc.boolean(), isScrolled: fc.boolean() });
   await fc.assert(
-    fc.asyncProperty(fc.nat(400), fc.array(change, { maxLength: 60 }), async (many, changes) => {
+    fc.property(fc.nat(400), fc.array(change, { maxLength: 60 }), async (many, changes) => {
       let log: Event[] = [];
       let lamport = 1_000;
       let asked = 0;

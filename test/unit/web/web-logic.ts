@@ -1,5 +1,5 @@
 // What the web app computes without a browser: its queue, loudness, marked words, times, and questions in turn.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
@@ -7,7 +7,7 @@ const speaks = (...languages: readonly string[]): void =>
   void Object.defineProperty(globalThis, 'navigator', { value: { languages }, configurable: true });
 
 const SEED = 20;
-const always = (property: fc.IProperty<any>): void => fc.assert(property, { seed: SEED, numRuns: 300 });
+const always = (property: fc.Property<any>): Promise<void> => fc.assert(property, { seed: SEED, numRuns: 300 });
 
 t.test('Next leaves a song that is on repeat, and only a queue that the page has in full starts over', async (t) => {
   const { indexAfter, EMPTY } = await webModule('state/player/queue.ts');
@@ -39,7 +39,7 @@ t.test(
 t.test('dragged rows end up together in the gap, in their order', async () => {
   const { movesInto } = await webModule('widgets/song-list/list.ts');
   const all = [0, 1, 2, 3, 4, 5, 6];
-  always(
+  await always(
     fc.property(fc.subarray(all), fc.nat(all.length), (picked, gap) => {
       const rows = [...all];
       for (const { item, to } of movesInto(
@@ -112,7 +112,7 @@ t.test('beginnings of words are marked, whatever their accents, and no letter is
   t.equal(marked('Harbour', 'bour'), 'Harbour');
   t.equal(marked('한국 노래', '노'), '한국 [노]래');
   const text = fc.string({ unit: fc.constantFrom('a', 'B', 'é', 'e\u0301', ' ', '(', '-', '한', '𝒜', 'ß', '7') });
-  always(
+  await always(
     fc.property(
       text,
       text,

@@ -1,6 +1,7 @@
 // Streams the entries of an XML property list's top-level collections, such as each track under "Tracks".
 import sax from 'sax';
 import { entryTooLarge, nestedTooDeeply } from '../../../../lib/text/json-limits.ts';
+import { isHarmlessXmlError } from '../../../../lib/text/xml-errors.ts';
 import {
   IMPORT_ITEM_CHARACTERS_MAX,
   PARSED_DEPTH_MAX,
@@ -47,8 +48,9 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
   };
 
   // oxlint-disable-next-line unicorn/prefer-add-event-listener
-  parser.onerror = () => {
-    throw new Error(`the XML is invalid at line ${parser.line + 1}`);
+  parser.onerror = (error) => {
+    if (!isHarmlessXmlError(error)) throw new Error(`the XML is invalid at line ${parser.line + 1}`);
+    parser.resume();
   };
   parser.ontext = parser.oncdata = (more) => void (text += more);
   parser.onopentag = ({ name }) => {

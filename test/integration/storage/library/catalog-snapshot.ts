@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mock } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { type EpochId, type PeerId, randomEpochId, type SongId } from '../../../../lib/ids.ts';
 import {
@@ -105,7 +105,7 @@ async function everythingIn(catalog: Catalog) {
 t.test(`a snapshot plus later operations equals a rebuild (SEED=${seed})`, async (t) => {
   const it = await computer(t);
   let catalog = it.start();
-  const random = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 20_000 });
+  const random = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 20_000 });
   const chance = (below: number): number => random.pop()! % below;
   const written: [PeerId, FileDescription][] = [];
 
@@ -130,7 +130,9 @@ t.test(`a snapshot plus later operations equals a rebuild (SEED=${seed})`, async
   };
 
   let restored = 0;
-  for (const [round, changes] of fc.sample(files, { seed, numRuns: Number(process.env['RUNS'] ?? 40) }).entries()) {
+  for (const [round, changes] of (
+    await fc.sample(files, { seed, numRuns: Number(process.env['RUNS'] ?? 40) })
+  ).entries()) {
     const [before, whileSaving, after, whileOff] = [0, 1, 2, 3].map((part) =>
       changes.filter((_, i) => (i % 8) >> 1 === part).slice(0, 3),
     );
@@ -207,7 +209,7 @@ t.test('a library that could not be read is not mistaken for an empty one, and i
 });
 
 t.test('the format number changes whenever snapshots do', async (t) => {
-  const library = libraryWith(fc.sample(files, { seed: 1, numRuns: 6 }).flat(2));
+  const library = libraryWith((await fc.sample(files, { seed: 1, numRuns: 6 })).flat(2));
   const hash = createHash('sha256');
   for (const section of sectionsOf(library))
     hash.update('array' in section ? section.array : JSON.stringify(section.value));

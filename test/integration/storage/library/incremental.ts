@@ -1,6 +1,6 @@
 // A change updates the library's indexes in place, with the same result as building them again.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { NO_DETAILS } from '../../../../lib/music/file-details.ts';
@@ -50,11 +50,10 @@ function restarted(library: Library): Library {
   return copy;
 }
 
-function* history(): Generator<{ audio: SongId; files: FileDescription[]; next: string }> {
-  for (const { audio, files: all, successor, next } of fc.sample(
-    fc.noBias(changes),
-    effort({ short: 100, long: 2_000 }),
-  )) {
+async function* history(): AsyncGenerator<{ audio: SongId; files: FileDescription[]; next: string }> {
+  for (const { audio, files: all, successor, next } of await fc.sample(fc.noBias(changes), {
+    numRuns: effort({ short: 100, long: 2_000 }),
+  })) {
     const files = all.map((options) => file(audio, options));
     const gone = files.map((each) => ({ ...deleted(each), successor: audioNamed(successor) }));
     yield { audio: audioNamed(audio), files: next === 'delete' ? gone : files, next };
@@ -65,7 +64,7 @@ t.test('a library with warm indexes equals a new one after every change', async 
   const held = new Map<SongId, FileDescription[]>();
   let library = emptyLibrary();
   let orders = new SongOrders(library.index);
-  for (const { audio, files, next } of history()) {
+  for await (const { audio, files, next } of history()) {
     held.set(audio, files);
     putFiles(library, audio, files);
     if (next === 'go on') continue;
@@ -88,7 +87,7 @@ t.test('every changed song, album, artist and link is reported', async (t) => {
       ...library.artists.map((artist) => [artist, artistRow(artist)] as const),
     ]),
   });
-  for (const { audio, files } of history()) {
+  for await (const { audio, files } of history()) {
     const before = look();
     putFiles(library, audio, files);
     const { songs, albums, artists } = library.changesSince(before.version)!;

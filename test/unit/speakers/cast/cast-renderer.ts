@@ -1,5 +1,5 @@
 // The Cast renderer against the test receiver, over real TLS.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { RENDERER_COMMAND_TIMEOUT_MS, RENDERER_TIMEOUT_MS } from '../../../../lib/limits.ts';
 import { encodeFrame, FrameReader, RECEIVER } from '../../../../peer/speakers/cast/frames.ts';
@@ -190,5 +190,5 @@ t.test('fields of any type give a usable status', async (t) => {
     const { url, seconds = 0 } = playbackOf({ status }) ?? {};
     return percent >= 0 && percent <= 100 && typeof url === 'string' && Number.isFinite(seconds) && seconds >= 0;
   };
-  t.doesNotThrow(() => fc.assert(fc.property(fc.jsonValue(), isUsable)));
+  await t.resolves(fc.assert(fc.property(fc.jsonValue(), isUsable)));
 });

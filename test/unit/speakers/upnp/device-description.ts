@@ -54,3 +54,10 @@ t.test('DTDs, truncated documents and excessive markup are rejected', async (t) 
   await t.rejects(read('<a>'.repeat(5_000)), { message: /too large/ });
   await t.rejects(read('<a/>'.repeat(50_000)), { message: /too large/ });
 });
+
+t.test("mistakes that don't affect the meaning are tolerated", async (t) => {
+  const mistakes = ['<icon id="1" id="1"/>', '<icon id="I <3 U"/>', '<?xml version="1.0"?>'];
+  for (const mistake of mistakes) t.equal((await read(mistake + device())).name, 'Amplifier', mistake);
+  t.equal((await read(device(), '<?xml encoding="utf-8"?>')).name, 'Amplifier');
+  t.equal((await readDescription(SOURCE, `<root>${device()}</root><root/>`)).name, 'Amplifier');
+});

@@ -4,7 +4,7 @@ import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import * as fileSystem from 'node:fs/promises';
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { type FileId, type PayloadId, randomId } from '../../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../../lib/limits.ts';
@@ -129,7 +129,7 @@ t.test('whatever is written, held, judged and deleted, many at once, the bound h
   const command = fc.record({ what: fc.constantFrom('fill', 'fill', 'fill', 'fill-free', 'keep', 'hold', 'delete', 'read', ...kinds), song: fc.nat(songs.length - 1), wait: fc.boolean() });
   let [run, evictions] = [0, 0];
   await fc.assert(
-    fc.asyncProperty(fc.array(command, { maxLength: 40, size: 'max' }), fc.integer({ min: 1, max: 12 }), async (commands, chunks) => {
+    fc.property(fc.array(command, { maxLength: 40, size: 'max' }), fc.integer({ min: 1, max: 12 }), async (commands, chunks) => {
       const folder = join(root, String(run++));
       const bytesMax = chunks * CHUNK_BYTES;
       const files = new OpenFiles();
@@ -257,7 +257,7 @@ t.test('whatever is done to its file while nothing runs, no wrong byte is read, 
   );
   let run = 0;
   await fc.assert(
-    fc.asyncProperty(damages, async ({ cut, at, bytes }) => {
+    fc.property(damages, async ({ cut, at, bytes }) => {
       const folder = join(root, `damaged-${run++}`);
       await fileSystem.mkdir(folder);
       const damaged = Buffer.from(original.subarray(0, cut));

@@ -1,5 +1,5 @@
 // Files that look like one song but are several: the parts of a book, weekly shows, and two conductors' symphonies.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId } from '../../../../lib/ids.ts';
 import type { FileDescription } from '../../../../lib/music/song.ts';
@@ -103,7 +103,7 @@ t.test('each part merges with the same part in another format, in any order of a
     const expected = mp3s.map(({ song }, i) => [song, flacs[i]!.song].sort().join()).sort();
     const all = [...mp3s, ...flacs];
 
-    for (const files of fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
+    for (const files of await fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
       seed: 1,
       numRuns: count < 10 ? 10 : 1,
     }))

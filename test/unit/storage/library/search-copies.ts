@@ -1,5 +1,5 @@
 // Songs with several copies: one copy's tags are shown, and a search finds the song by the tags of all of them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { KEYWORDS_MAX } from '../../../../storage/library/search/keywords.ts';
@@ -106,7 +106,7 @@ t.comment(`fast-check seed ${seed}; SEED=${seed} repeats it`);
 t.test(
   'after any changes lists and counts are those of the shown tags, and a word finds those of the shown tags first',
   async (t) => {
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(song, { maxLength: 20 }),
         fc.constantFrom('red', 'ac/dc', 'night', 'don', 'dont', '2', '日'),

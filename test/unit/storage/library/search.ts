@@ -1,6 +1,6 @@
 // The search index against a naive one that looks at every song, and by examples that people would expect.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { QUERY_WORDS_MAX } from '../../../../lib/limits.ts';
@@ -205,7 +205,7 @@ const query = fc.array(queryWord, { minLength: 0, maxLength: 3 }).map((words) =>
 t.comment(`fast-check seed ${seed}; SEED=${seed} repeats it`);
 
 t.test('after any changes every search gives exactly what looking at every song gives, in the same order', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 40 }), fc.array(query, { minLength: 1, maxLength: 6 }), (changes, queries) => {
       const [index, naive] = [new SongIndex(), new NaiveIndex()];
       for (const { delete: gone, id, ...tags } of changes) {
@@ -230,7 +230,7 @@ t.test('after any changes every search gives exactly what looking at every song 
 });
 
 t.test('the order of insertion and what was there before change nothing', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 30 }), fc.array(query, { maxLength: 4 }), fc.nat(), (changes, queries, shuffle) => {
       const songs = [...new Map(changes.map(({ delete: _, id, ...tags }) => [id, { ...tags, id: idOf(id) }])).values()];
       const random = seededRandom(shuffle);
@@ -406,7 +406,7 @@ t.test('typing errors are looked for only while few songs match as typed', async
 
 t.test('the distance of words is the textbook distance, and the filter before it never drops a near word', async (t) => {
   const letters = fc.array(fc.constantFrom('a', 'b', 'c', 'é', 'д', '𝒜', 'z'), { minLength: 1, maxLength: 12 }).map((all) => all.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(letters, letters, (a, b) => {
       const bytes = Buffer.from(`..${b}`);
       const distance = distanceOf(a, b);
@@ -447,7 +447,7 @@ t.test('no text and no number makes a search throw', async (t) => {
     index.delete(idOf('odd'));
   }
   for (const words of odd) t.ok(Array.isArray(index.search(words, { limit: 10 })), JSON.stringify(words.slice(0, 20)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 40 }), fc.string({ unit: 'binary', maxLength: 40 }), (title, words) => {
       const song = { ...songOf([title, words, title]), id: idOf('any text') };
       index.put(song);
@@ -485,7 +485,7 @@ t.test('a catalog that comes and goes leaves no room behind', async (t) => {
 });
 
 t.test('the parts agree with plain sets: lists, the sorted sequence and the table', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), fc.nat({ max: 60 }), fc.boolean()), { maxLength: 300 }), (steps) => {
       const lists = new Lists();
       const sets = new Map<number, Set<number>>();

@@ -1,7 +1,7 @@
 // The packed structures behave like the plain arrays and maps that they replace.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import t from 'tap';
 import { mix } from '../../../../lib/mix.ts';
 import { ChangeLog } from '../../../../storage/library/change-log.ts';
@@ -55,7 +55,9 @@ t.test('an index finds its rows while it grows, and while long chains change', a
 });
 
 t.test('ASCII names have the same plain form as with an invisible character', async () => {
-  for (const text of fc.sample(textOf('The', 'the ', ' ', '\t', 'a', '7', '&', '+', '!', '_'), 3_000))
+  for (const text of await fc.sample(textOf('The', 'the ', ' ', '\t', 'a', '7', '&', '+', '!', '_'), {
+    numRuns: 3_000,
+  }))
     assert.equal(plainName(text), plainName(`${text}\u200b`), text);
 });
 

@@ -29,8 +29,7 @@ function neededPackages(root) {
     const { dependencies, optionalDependencies } = readJson(join(from, 'package.json'));
     for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) {
       const folder = findPackage(name, { from, root });
-      // The lockfile doesn't record which C library a package is for, so npm installs sharp's musl builds too.
-      if (folder !== undefined && !name.includes('musl')) needed.add(folder);
+      if (folder !== undefined) needed.add(folder);
     }
   }
   return [...needed].sort();

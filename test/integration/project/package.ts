@@ -215,7 +215,7 @@ t.test(
     const folder = t.testdir();
     for (const name of ['package.json', 'package-lock.json']) cpSync(join(ROOT, name), join(folder, name));
     const oldest = readJson<{ engines: { node: string } }>('package.json').engines.node.replace('>=', 'v');
-    const NODE_OPTIONS = `--import=data:text/javascript,Object.defineProperty(process,'version',{value:'${oldest}.0'})`;
+    const NODE_OPTIONS = `--import=data:text/javascript,Object.defineProperty(process,'version',{value:'${oldest}.0.0'})`;
     // offline: whatever the lock file does not say is an error, unless it is optional
     const order = [
       'install',
@@ -253,10 +253,6 @@ t.test('the lock file has the optional packages of every system, which npm insta
     wanted.filter((name) => !names.has(name)),
     [],
   );
-});
-
-t.test('the lock file has nothing that npm 10 would take out', async (t) => {
-  t.notMatch(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'), /"libc": /);
 });
 
 t.test('the lock file names no registry', async (t) => {

@@ -62,7 +62,8 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
   const client = await Client.local(data);
 
   const command = 'docker exec -it nas spotify-peer';
-  t.equal((await client.api('GET /api/session')).command, command, 'the web app learns how the program is run');
+  t.match(await (await fetch(`${client.url}/api/session`)).text(), `"${command}"`, 'a page learns how it is run');
+  t.match((await client.api('GET /api/session')).command, `${command} --data `, 'and with a login, on which folder');
   t.match(await (await fetch(`${client.url}/api/folders`)).text(), `${command} login`, 'and errors say it too');
 
   const skip = (await findProgram('mpv')) === undefined && 'mpv is not installed';

@@ -156,7 +156,7 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
   await hall.peer.stop();
   await nas.peer.stop();
   hall = await computer(t, 'hall', hall);
-  t.match(await hall.run('safe', 'nas'), { code: 1, stdout: /^Can't tell .*\nnas is offline \(last seen / });
+  t.match(await hall.run('safe', 'nas'), { code: 1, stdout: /^Can't tell .*\nnas is offline, so any music / });
   t.match(await hall.run('forget', 'nas'), { code: 0 });
   const to = beside(hall, 'out');
   await mkdir(join(to, 'Windlass Club', 'Updraft'), { recursive: true });

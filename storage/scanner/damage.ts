@@ -176,7 +176,7 @@ async function isDamage(rescan: Rescan): Promise<boolean> {
     const isOtherFile = after.inode !== before.inode && !isPrefixIntact && !isAudioIntact && found !== null;
     return wasDamaged || !isOtherFile || isSpoiltAudio(rescan);
   }
-  if (hasSameAudio) return wasDamaged && isGarbled(good, found);
+  if (hasSameAudio) return wasDamaged && isGarbled(withFormatAsReadNow(good, found), found);
 
   // A file that has no duration and is shorter than its former leading tags counts as truncated. That can't be
   // verified, because those tags have a single hash.
@@ -255,3 +255,17 @@ const hasBrokenText = ({ tags }: FileDescription): boolean => JSON.stringify(tag
  *  too. Descriptions are only comparable if the same release has read them. */
 const isGarbled = (good: FileDescription, found: FileDescription): boolean =>
   formatOf(found) !== formatOf(good) || (hasBrokenText(found) && !hasBrokenText(good));
+
+/** A damaged file keeps its description through an upgrade, and releases up to 0.9 misread some formats. They knew no
+ *  sample rate, channels or bit depth of WMA, often took defaults for those of MP4, and called MP3 in MP4 AAC. */
+function withFormatAsReadNow(good: FileDescription, found: FileDescription): FileDescription {
+  if (good.suffix !== 'm4a' && good.suffix !== 'wma') return good;
+
+  const { samplesPerSecond, channels, bitsPerSample } = found.details;
+  return {
+    ...good,
+    codec: good.codec === 'aac' && found.codec === 'mp3' ? found.codec : good.codec,
+    durationMs: good.durationMs || found.durationMs,
+    details: { ...good.details, samplesPerSecond, channels, bitsPerSample },
+  };
+}

@@ -6,9 +6,10 @@ import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { fileIdOf } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { withBookDetails } from '../library/spoken/book-details.ts';
+import type { ByteSource } from './byte-source.ts';
 import { chaptersOf, withChaptersThatFit } from './chapters/chapters.ts';
 import type { SongCovers } from './covers/folder-covers.ts';
-import { dolbyChannels } from './formats/layout-mp4.ts';
+import { declaredAacChannels, dolbyChannels } from './formats/layout-mp4.ts';
 import type { FileHashes } from './hash-file.ts';
 import { codecAndSuffixOf, type ParsedAudio } from './parsed-audio.ts';
 import { bookTagsOf } from './tags/book-tags.ts';
@@ -51,6 +52,14 @@ function albumFolderId(path: string, disc: number): string {
   return contentId('folder', isDisc ? dirname(folder) : folder);
 }
 
+/** Corrects the parser's number of channels in an MP4 file. */
+function mp4Channels(source: ByteSource, codec: string, parsed: number): number {
+  if (/^[ae]c-3$/.test(codec)) return dolbyChannels(source) ?? 0;
+  // HE-AAC v2 codes stereo as one channel with side information. Taken for mono, it would be transcoded to mono.
+  if (codec === 'aac' && parsed === 1 && declaredAacChannels(source) === 2) return 2;
+  return parsed;
+}
+
 export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescription {
   const { file, id3v2, parsed, folder, decode } = audio;
   const { path, name, rootName, stats, hashes, covers, lyricsFile } = facts;
@@ -59,7 +68,6 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
   const { start, end } = file.layout.payload;
   const durationMs = sane(hashes.durationMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
   const { codec, suffix } = codecAndSuffixOf(audio);
-  const isDolby = file.layout.container === 'mp4' && /^[ae]c-3$/.test(codec);
 
   const texts = new TagTexts(parsed, decode);
   const { tags, guessed, spoken } = tagsOf(parsed, texts, { name, rootName, folder });
@@ -89,7 +97,7 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
     details: {
       guessed,
       ...tagDetails,
-      ...(isDolby && { channels: dolbyChannels(file.source) ?? 0 }),
+      ...(file.layout.container === 'mp4' && { channels: mp4Channels(file.source, codec, tagDetails.channels) }),
       ...(covers.shown?.place === 'tags' && covers.file && { unusedCover: covers.file.id }),
       addedMs: cameMs(stats),
       folder: albumFolderId(spoken?.isInSubfolder ? dirname(path) : path, tags.disc),

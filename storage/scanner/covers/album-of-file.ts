@@ -35,7 +35,7 @@ async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
   const options = { start, id3v2, decode: decoderFor(latin1TextsOf(source, id3v2).texts) };
   const { common } = await parseTags({ source, layout, stream }, options);
 
-  const artist = common.albumartist ?? common.artist ?? '';
+  const artist = common.albumArtist ?? common.artist ?? '';
   const credits = plainName([artist, common.artist, ...(common.artists ?? []), common.title].join(' '));
   return { album: wordsOf(common.album ?? ''), artist: wordsOf(artist), lead: leadArtist(artist), credits };
 }

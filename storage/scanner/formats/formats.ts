@@ -59,6 +59,7 @@ const FORMATS: readonly Format[] = [
     contentType: 'audio/mp4',
   },
   { container: 'mp4', codec: 'mp3', parsed: /layer 3/i, extensions: ['m4a'], contentType: 'audio/mp4' },
+  { container: 'mp4', codec: 'ec-3', parsed: /^e-ac-3$/i, extensions: ['m4a'], contentType: 'audio/mp4' },
   { container: 'ogg', codec: 'vorbis', parsed: /vorbis/i, extensions: ['ogg'], contentType: 'audio/ogg' },
   { container: 'ogg', codec: 'opus', parsed: /opus/i, extensions: ['opus'], contentType: 'audio/ogg' },
   { container: 'ogg', codec: 'flac', parsed: /flac/i, extensions: ['oga'], contentType: 'audio/ogg' },

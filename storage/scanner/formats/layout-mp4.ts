@@ -72,3 +72,32 @@ export function dolbyChannels(source: ByteSource): number | undefined {
   }
   return undefined;
 }
+
+/** The channels that the sample entry of an AAC track declares. Many encoders always write 2 there. */
+export function declaredAacChannels(source: ByteSource): number | undefined {
+  // The entry's format is at byte 12 of the description, and the number of channels at byte 32.
+  const heads = sampleDescriptions(source).map(({ start }) => source.read(start, 34));
+  return heads.find((head) => head.byteLength === 34 && head.toString('latin1', 12, 16) === 'mp4a')?.readUInt16BE(32);
+}
+
+const META_PATHS = ['moov/meta', 'moov/udta/meta', 'moov/trak/meta', 'moov/trak/udta/meta'];
+
+/** The file with its `keys` boxes renamed to `free`. They hold the names of QuickTime's `mdta` tags. */
+export function withoutTagKeys(source: ByteSource): ByteSource {
+  const metas = META_PATHS.flatMap((path) => bodiesAt(source, { start: 0, end: source.size }, path.split('/')));
+  // In MP4, but not in QuickTime, the children of `meta` follow four bytes of version and flags.
+  const keys = metas.flatMap(({ start, end }) =>
+    [start, start + 4].flatMap((first) => bodiesAt(source, { start: first, end }, ['keys'])),
+  );
+  const renamed = keys.map(({ start }) => start - 4);
+
+  return {
+    size: source.size,
+    read(offset, length) {
+      const bytes = Buffer.from(source.read(offset, length));
+      for (const at of renamed.filter((at) => at >= offset && at < offset + bytes.byteLength))
+        bytes.write('free', at - offset, 'latin1');
+      return bytes;
+    },
+  };
+}

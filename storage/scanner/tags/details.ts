@@ -19,12 +19,12 @@ const CREDIT_NAMES = {
   artist: {
     frames: tagNames('TPE1 TP1'),
     list: tagNames('ARTISTS WM/ARTISTS DISCOGS_ARTISTS DISCOGS_ARTIST_NAME'),
-    sorts: [...tagNames('ARTISTSSORT'), ...otherNamesOf('artistsort')],
+    sorts: [...tagNames('ARTISTSSORT'), ...otherNamesOf('artistSort')],
   },
-  albumartist: {
+  albumArtist: {
     frames: tagNames('TPE2 TP2'),
     list: tagNames('ALBUMARTISTS WM/AlbumArtists'),
-    sorts: [...tagNames('ALBUMARTISTSSORT'), ...otherNamesOf('albumartistsort')],
+    sorts: [...tagNames('ALBUMARTISTSSORT'), ...otherNamesOf('albumArtistSort')],
   },
 };
 
@@ -41,12 +41,12 @@ const uuids = (texts: readonly string[] | undefined): string[] =>
 
 function musicBrainzIds({ common }: ParsedTags): MusicBrainzIds {
   return {
-    recording: uuid(common.musicbrainz_recordingid),
-    track: uuid(common.musicbrainz_trackid),
-    release: uuid(common.musicbrainz_albumid),
-    releaseGroup: uuid(common.musicbrainz_releasegroupid),
-    artists: uuids(common.musicbrainz_artistid),
-    albumArtists: uuids(common.musicbrainz_albumartistid),
+    recording: uuid(common.mbRecordingId),
+    track: uuid(common.mbReleaseTrackId),
+    release: uuid(common.mbReleaseId),
+    releaseGroup: uuid(common.mbReleaseGroupId),
+    artists: uuids(common.mbArtistId),
+    albumArtists: uuids(common.mbAlbumArtistId),
   };
 }
 
@@ -104,7 +104,7 @@ export function detailsOf(
 
   const musicBrainz = musicBrainzIds(parsed);
   const artists = creditIn(texts, 'artist', { shown: shown.artist, ids: musicBrainz.artists.length });
-  const albumArtists = creditIn(texts, 'albumartist', {
+  const albumArtists = creditIn(texts, 'albumArtist', {
     shown: shown.albumArtist,
     ids: musicBrainz.albumArtists.length,
   });
@@ -117,8 +117,8 @@ export function detailsOf(
     // V8 is many times slower at adding fields to a literal that begins with a spread.
     ...extended,
     discTitle: extended.discTitle || (side && `Side ${side}`),
-    tracks: cleanNumber(common.track?.of, 9_999),
-    discs: cleanNumber(common.disk?.of, 999),
+    tracks: cleanNumber(common.trackTotal, 9_999),
+    discs: cleanNumber(common.discTotal, 999),
     samplesPerSecond: cleanNumber(format.sampleRate, 100_000_000),
     channels: cleanNumber(format.numberOfChannels, 255),
     bitsPerSample: cleanNumber(format.bitsPerSample, 255),
@@ -135,10 +135,10 @@ export function detailsOf(
     composers: splitNames(native.find(COMPOSER)),
     musicBrainz,
     sort: {
-      title: texts.first('titlesort'),
-      artist: texts.first('artistsort'),
-      album: texts.first('albumsort'),
-      albumArtist: texts.first('albumartistsort'),
+      title: texts.first('titleSort'),
+      artist: texts.first('artistSort'),
+      album: texts.first('albumSort'),
+      albumArtist: texts.first('albumArtistSort'),
     },
   };
 }

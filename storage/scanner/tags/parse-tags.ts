@@ -8,8 +8,10 @@ import { bufferSource, type ByteSource, replaceStart } from '../byte-source.ts';
 import { type Container, CONTAINERS, isMatroska } from '../formats/formats.ts';
 import { id3Genres } from './id3-genres.ts';
 import { type Id3v2, readId3v2, writeTag } from './id3v2.ts';
+import { withKeptReadings } from './kept-readings.ts';
 import { matroskaTags } from './matroska-tags.ts';
 import { readDsfHead } from '../formats/layout-dsf.ts';
+import { withoutTagKeys } from '../formats/layout-mp4.ts';
 import { findId3Chunk } from '../formats/layout-riff.ts';
 import type { Layout } from '../formats/layout.ts';
 import type { OggStream } from '../formats/layout-ogg.ts';
@@ -54,18 +56,18 @@ async function parse(
   { container, start }: { readonly container: Container; readonly start: number },
 ): Promise<ParsedTags> {
   const { parseBlob } = await (library ??= import('music-metadata'));
-  let partial: ParsedTags = { format: {}, common: {}, native: {} };
+  let partial: IAudioMetadata | undefined;
   const options: IOptions = {
     duration: false,
     observer: ({ metadata }) => {
-      partial = metadata as unknown as ParsedTags;
+      partial = metadata;
     },
   };
 
   try {
-    return await parseBlob(blobOf(source, { start, type: CONTAINERS[container].parser }), options);
+    return withKeptReadings(await parseBlob(blobOf(source, { start, type: CONTAINERS[container].parser }), options));
   } catch {
-    return partial;
+    return partial ? withKeptReadings(partial) : { format: {}, common: {}, native: {} };
   }
 }
 
@@ -90,7 +92,7 @@ function genreOfCode(code: string): Promise<string | undefined> {
   if (known) return known;
 
   const tag = writeTag(3, [{ id: 'TCON', content: Buffer.from(`\0(${code})`) }]);
-  const name = parse(bufferSource(tag), { container: 'mp3', start: 0 }).then(({ common }) => common.genre?.[0]);
+  const name = parse(bufferSource(tag), { container: 'mp3', start: 0 }).then(({ common }) => common.genres?.[0]);
   genreNames.set(code, name);
   return name;
 }
@@ -98,7 +100,7 @@ function genreOfCode(code: string): Promise<string | undefined> {
 /** Adds what the parser misreads or skips in an ID3v2 tag. */
 async function withId3v2(parsed: ParsedTags, id3v2: Id3v2, decode: ParseOptions['decode']): Promise<ParsedTags> {
   const genre = await id3Genres(parsed, (parsed.id3v2 ?? id3v2.written(decode)).texts, genreOfCode);
-  return { chapters: id3v2.chapters(decode), ...parsed, ...(genre && { common: { ...parsed.common, genre } }) };
+  return { chapters: id3v2.chapters(decode), ...parsed, ...(genre && { common: { ...parsed.common, genres: genre } }) };
 }
 
 /** The ID3v2 tag at the end of a DSF file needs the same repairs as one at the start of an MP3. */
@@ -122,6 +124,13 @@ async function parseMatroska({ source, layout }: ParsedFile, start: number): Pro
   return { format, native, chapters, common: { ...common, picture: [...pictures, ...(common.picture ?? [])] } };
 }
 
+/** Releases up to 0.9 didn't read QuickTime's `mdta` tags. Reading them would pass for retagging, and make edits lapse. */
+async function parseMp4(source: ByteSource, start: number): Promise<ParsedTags> {
+  const parsed = await parse(source, { container: 'mp4', start });
+  if (!parsed.native['iTunes']?.some(({ id }) => id.startsWith('mdta:'))) return parsed;
+  return parse(withoutTagKeys(replaceStart(source, Buffer.alloc(0), start)), { container: 'mp4', start: 0 });
+}
+
 /**
  * Parses the tags of a file, after converting them to a form that music-metadata reads correctly: a single ID3v2 tag,
  * and FLAC without its Ogg pages.
@@ -137,6 +146,7 @@ export async function parseTags(
   if (stream?.codec === 'flac')
     return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
   if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
+  if (container === 'mp4') return parseMp4(source, start);
   if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
 
   if (container === 'asf') {

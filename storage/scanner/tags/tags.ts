@@ -33,28 +33,31 @@ const FIELDS = {
   title: { ids: /^(TIT2|TT2|TITLE|©nam|INAM|TITL|NAME)$/i, others: [] },
   artist: { ids: /^(TPE1|TP1|ARTIST|©ART|Author|IART|AUTH)$/i, others: [] },
   album: { ids: /^(TALB|TAL|ALBUM|©alb|WM\/AlbumTitle|IPRD|IRPD)$/i, others: [] },
-  albumartist: {
+  albumArtist: {
     ids: /^(TPE2|TP2|ALBUM ?ARTIST|aART|WM\/AlbumArtist)$/i,
     others: tagNames('ALBUM_ARTIST WM/AlbumArtist QuodLibet::albumartist'),
   },
-  titlesort: {
+  titleSort: {
     ids: /^(TSOT|TST|TITLESORT|sonm|WM\/TitleSortOrder)$/i,
     others: tagNames('TITLESORT TSOT TST XSOT sonm WM/TitleSortOrder SORT_NAME'),
   },
-  artistsort: {
+  artistSort: {
     ids: /^(TSOP|TSP|ARTISTSORT|soar|WM\/ArtistSortOrder)$/i,
     others: tagNames('ARTISTSORT TSOP TSP XSOP soar WM/ArtistSortOrder SORT_ARTIST'),
   },
-  albumsort: {
+  albumSort: {
     ids: /^(TSOA|TSA|ALBUMSORT|soal|WM\/AlbumSortOrder)$/i,
     others: tagNames('ALBUMSORT TSOA TSA XSOA soal WM/AlbumSortOrder SORT_ALBUM'),
   },
-  albumartistsort: {
+  albumArtistSort: {
     ids: /^(TSO2|TS2|ALBUMARTISTSORT|soaa|WM\/AlbumArtistSortOrder)$/i,
     others: tagNames('ALBUMARTISTSORT TSO2 TS2 soaa WM/AlbumArtistSortOrder SORT_ALBUM_ARTIST'),
   },
 };
 type Field = keyof typeof FIELDS;
+
+const ALBUM_ARTIST_LISTS = tagNames('ALBUMARTISTS WM/AlbumArtists DISCOGS_ALBUM_ARTISTS');
+const DISCOGS_ALBUM_ARTISTS = tagNames('DISCOGS_ALBUM_ARTISTS');
 
 export const otherNamesOf = (field: Field): TagNames => FIELDS[field].others;
 
@@ -99,7 +102,18 @@ export class TagTexts {
         .filter((text) => text !== '');
       return { texts: [...new Set(texts)].slice(0, TAG_VALUES_MAX), joint: SLASHED.has(type) ? '/' : ', ' };
     }
+
+    // The parser makes up a missing credit by joining a list of names. Where releases up to 0.9 didn't, that would make
+    // edits lapse. Of the lists of album artists, they only read the first name in that of Discogs.
+    if (field === 'artist' && this.#hasIgnoredArtistList()) return { texts: [], joint: '' };
+    if (field === 'albumArtist' && this.native.first(ALBUM_ARTIST_LISTS) !== '')
+      return { texts: this.native.find(DISCOGS_ALBUM_ARTISTS).texts.slice(0, 1), joint: ', ' };
     return { texts: [cleanText(value)], joint: ', ' };
+  }
+
+  #hasIgnoredArtistList(): boolean {
+    const { asf = [], 'ID3v2.2': id3 = [] } = this.#parsed.native;
+    return [...asf, ...id3].some(({ id }) => /^(TXX:(DISCOGS_)?)?ARTISTS$/i.test(id));
   }
 
   first(field: Field): string {
@@ -163,7 +177,7 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     title: withoutPlaceholder(title, isTrackNumber),
     artist: withoutPlaceholder(texts.joined('artist'), isUnknownArtist),
     album: withoutPlaceholder(texts.first('album'), isUnknownAlbum),
-    albumArtist: withoutPlaceholder(texts.joined('albumartist'), isUnknownArtist),
+    albumArtist: withoutPlaceholder(texts.joined('albumArtist'), isUnknownArtist),
     track,
     disc,
     year: datesOf(texts.native).year,
@@ -176,7 +190,7 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     releaseTypes: releaseTypesOf(texts.native),
     mediaKind: Number(common.stik),
     native: texts.native,
-    genres: genresOf(common.genre ?? []),
+    genres: genresOf(common.genres ?? []),
   };
   const genre = withAudiobookGenre(signs.genres, genreOfSigns(signs));
   const isEpisode = genre.some(isPodcastGenre);
@@ -199,7 +213,7 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
   if (spoken) Object.assign(shown, namesOfBook(spoken, shown, said));
 
   // An album artist under an unusual name gives way to edits, which were made without it (library/correction.ts).
-  const isUnusual = (field: Guessable): boolean => field === 'albumArtist' && said[field] !== '' && !texts.hasUsualName('albumartist');
+  const isUnusual = (field: Guessable): boolean => field === 'albumArtist' && said[field] !== '' && !texts.hasUsualName('albumArtist');
   return {
     tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field] || isUnusual(field)),

@@ -35,7 +35,7 @@ export const sideOf = (tags: NativeTags): string => ON_SIDE.exec(tags.first(TRAC
 
 /** Each side of a record counts as a disc, because one file doesn't tell how many songs the sides before it have. */
 export function positionInTags({ common }: ParsedTags, tags: NativeTags, path: string): Position {
-  const disc = cleanNumber(common.disk?.no, 999);
+  const disc = cleanNumber(common.discNumber, 999);
   const written = tags.first(TRACK);
   const [, letter, onSide = 1] = ON_SIDE.exec(written) ?? [];
   if (letter !== undefined) {
@@ -46,7 +46,7 @@ export function positionInTags({ common }: ParsedTags, tags: NativeTags, path: s
   }
   const [, dotted, named, track] = ON_DISC.exec(written) ?? [];
   if (track !== undefined) return { disc: disc || Number(dotted ?? named), track: Number(track) };
-  return { disc, track: cleanNumber(common.track?.no, 9_999) };
+  return { disc, track: cleanNumber(common.trackNumber, 9_999) };
 }
 
 /** The disc that a folder such as "Part 2" stands for. It is 0 if the tags show that the folder holds a whole album. */
@@ -63,8 +63,8 @@ export function partOf(path: string, { artist, album }: { readonly artist: strin
 }
 
 /** Whether the tags say "disc 1" and know of no other, as many programs write by default. */
-export const hasDefaultDisc = ({ common: { disk } }: ParsedTags, tags: NativeTags): boolean =>
-  disk?.no === 1 && (disk.of ?? 1) <= 1 && sideOf(tags) === '';
+export const hasDefaultDisc = ({ common }: ParsedTags, tags: NativeTags): boolean =>
+  common.discNumber === 1 && (common.discTotal ?? 1) <= 1 && sideOf(tags) === '';
 
 /**
  * The disc and track that the path suggests for a song whose tags name its album.

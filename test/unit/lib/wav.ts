@@ -12,7 +12,7 @@ t.test('a tag reader finds title, artist, album, track and length', async (t) =>
   t.equal(common.title, SAMPLE_TUNE.title);
   t.equal(common.artist, SAMPLE_TUNE.artist);
   t.equal(common.album, SAMPLE_TUNE.album);
-  t.equal(common.track.no, SAMPLE_TUNE.track);
+  t.equal(common.trackNumber, SAMPLE_TUNE.track);
   t.equal(format.sampleRate, 22_050);
   t.equal(format.numberOfChannels, 1);
   t.equal(Math.round(format.duration ?? 0), SAMPLE_TUNE.seconds);
@@ -61,8 +61,8 @@ t.test('it sounds: neither silence nor clipped', async (t) => {
 t.test('tags hold any script, and whose album it is', async (t) => {
   const tags = { title: '終電のあと', artist: 'Тихий Порт', album: 'قمر', albumArtist: 'Various Artists', year: 2016, genre: 'Pop' };
   const { common } = await parseBuffer(whole({ ...SAMPLE_TUNE, ...tags, seconds: 1 }), { mimeType: 'audio/wav' });
-  t.match(common, { title: tags.title, artist: tags.artist, album: tags.album, albumartist: tags.albumArtist });
-  t.same([common.year, common.genre], [2016, ['Pop']]);
+  t.match(common, { title: tags.title, artist: tags.artist, album: tags.album, albumArtist: tags.albumArtist });
+  t.same([common.year, common.genres], [2016, ['Pop']]);
 });
 
 t.test('songs of another mood are other music', async (t) => {

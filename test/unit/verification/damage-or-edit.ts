@@ -177,6 +177,31 @@ t.test('a scan of the damaged bytes is ignored if a repair overtakes it', async 
   await close();
 });
 
+t.test('a retagged copy replaces a damaged MP4 or WMA file whose format release 0.9 misread', async (t) => {
+  const { good, files, scanner, close } = await scannedSong(t);
+  await scanner.close();
+
+  const staysDamaged = async (suffix: string, codecs: readonly [before: string, after: string]): Promise<boolean> => {
+    const details = { ...good.description.details, channels: 6, samplesPerSecond: 96_000 };
+    const before = {
+      ...good,
+      isDamaged: true,
+      mtimeMs: 1,
+      description: { ...good.description, suffix, codec: codecs[0] },
+    };
+    const description = { ...good.description, file: 'retagged' as FileId, suffix, codec: codecs[1], details };
+    const kept = await recordToKeep({ before, after: { ...good, description }, manifest: null, store: files });
+    return kept?.isDamaged === true;
+  };
+
+  t.notOk(await staysDamaged('m4a', ['aac', 'aac']));
+  t.notOk(await staysDamaged('m4a', ['aac', 'mp3']));
+  t.notOk(await staysDamaged('wma', ['wma', 'wma']));
+  t.ok(await staysDamaged('m4a', ['aac', 'mp4c']), 'unless its codec is garbled');
+  t.ok(await staysDamaged('wav', ['wav', 'wav']), 'other formats were always read correctly');
+  await close();
+});
+
 t.test("a repair keeps the file's permissions", async (t) => {
   const path = await writeSong(await home(t), 'Rain');
   // A new file is never executable, whatever the umask is.

@@ -53,6 +53,19 @@ t.test('untagged songs stay with their folder, and identical audio is on both ve
   t.equal(library.album(id)?.songs.size, 2, 'its id outlasts the other version');
 });
 
+t.test('a 5.1 album that was taken for stereo splits off, and both halves keep their likes', async (t) => {
+  const stereo = albumFiles(TITLES, { channels: 2, codec: 'flac' });
+  const misread = albumFiles(TITLES, { channels: 2, codec: 'aac' });
+  const surround = misread.map((song) => ({ ...song, details: { ...song.details, channels: 6 } }));
+  const [before] = libraryWith([...stereo, ...misread]).albums('name');
+  t.equal(libraryWith(surround).albums('name')[0]?.id, before!.id, 'on its own, it keeps its id');
+
+  const library = libraryWith([...stereo, ...surround]);
+  t.equal(library.counts.albums, 2);
+  for (const { id } of library.albums('name')) t.ok([id, ...library.formerIds(id)].includes(before!.id));
+  t.ok(library.album(before!.id));
+});
+
 t.test('an artist splits when a namesake arrives, joins again when it leaves, and keeps both ids', async (t) => {
   const by = (id: string) =>
     file(id, { album: id, musicBrainz: { ...NO_DETAILS.musicBrainz, artists: [contentId<string>(id)] } });

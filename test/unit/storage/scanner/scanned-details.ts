@@ -332,7 +332,7 @@ t.test('names are looked at only for a file that lacks a title, an artist, an al
   let looks = 0;
   const folderNames = { numbers: new Set<string>(), isNumbered: false, artists: new Set<string>(), artist: '' };
   const read = (common: Readonly<Record<string, string>>): void => {
-    const parsed = { format: {}, common: { ...common, track: { no: 1, of: null } }, native: {} };
+    const parsed = { format: {}, common: { ...common, trackNumber: 1 }, native: {} };
     tagsOf(parsed, new TagTexts(parsed, String), {
       name: 'a.mp3',
       folder: {

@@ -1,0 +1,30 @@
+// Undoes changes that music-metadata 13 makes to fields that people can edit. An edit lapses when the tag that it
+// replaced changes (library/replaced-tags.ts), and another reading of the same tag can't be told from such a change.
+import type { IAudioMetadata } from 'music-metadata';
+
+type Metadata = Pick<IAudioMetadata, 'format' | 'native' | 'common'>;
+
+function valuesOf({ native }: Metadata, type: string, ids: RegExp): unknown[] {
+  return (native[type] ?? []).filter(({ id }) => ids.test(id)).map(({ value }) => value);
+}
+
+/** Styles count as genres. In ID3v2.3 a slash separates them, and in ID3v2.2 they are ignored. */
+function genresOf(parsed: Metadata): string[] {
+  const slashed = valuesOf(parsed, 'ID3v2.3', /^TXXX:STYLE$/i);
+  const ignored = valuesOf(parsed, 'ID3v2.2', /^TXX:STYLE$/i);
+  const tagged = valuesOf(parsed, 'ID3v2.2', /^TCO$/);
+
+  return (parsed.common.genres ?? [])
+    .filter((genre) => !ignored.includes(genre) || tagged.includes(genre))
+    .flatMap((genre) => (slashed.includes(genre) ? genre.split('/') : genre));
+}
+
+export function withKeptReadings(parsed: Metadata): Metadata {
+  const common = { ...parsed.common, genres: genresOf(parsed) };
+
+  // The track number of an ID3v1 tag overrules those of other tags.
+  const [track] = valuesOf(parsed, 'ID3v1', /^track$/);
+  if (track) common.trackNumber = Number(track);
+
+  return { format: parsed.format, native: parsed.native, common };
+}

@@ -3,7 +3,6 @@
 import type { IAudioMetadata, IFormat, IOptions } from 'music-metadata';
 import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Chapter } from '../../../lib/music/extended-tags.ts';
-import { asfPictures } from './asf-pictures.ts';
 import { bufferSource, type ByteSource, replaceStart } from '../byte-source.ts';
 import { type Container, CONTAINERS, isMatroska } from '../formats/formats.ts';
 import { id3Genres } from './id3-genres.ts';
@@ -148,11 +147,6 @@ export async function parseTags(
   if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
   if (container === 'mp4') return parseMp4(source, start);
   if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
-
-  if (container === 'asf') {
-    const parsed = await parse(source, { container, start });
-    return { ...parsed, common: { ...parsed.common, picture: asfPictures(source, start) } };
-  }
 
   if (container === 'wav' || container === 'aiff') {
     const parsed = await parse(source, { container, start });

@@ -63,13 +63,13 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
     await route.fulfill({ response, body: (await response.text()).replace('"scanning":false', '"scanning":true') });
   });
   await page.reload();
-  await page.getByText('Wait for the scan to finish').waitFor();
+  await page.getByText('were still being scanned').waitFor();
   await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
   t.same(await cells('Plays'), ['1', '0', '0'], 'cancelling added nothing, and a reload keeps the preview');
 
   await page.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByRole('heading', { name: 'Imported for Anna' }).waitFor();
-  await page.getByText('Import again after the scan').waitFor();
+  await page.getByText('were still being scanned').waitFor();
   await page.unrouteAll({ behavior: 'wait' });
   await page.getByText('1 song is not in your library').click();
   await page.locator('.import-missing', { hasText: 'Cliff' }).waitFor();

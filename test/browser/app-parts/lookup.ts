@@ -102,7 +102,7 @@ appTest('an owner turns lookups on, reads lyrics, removes wrong results and turn
   await button(phone, lookup.remove).tap();
   await phone.locator('.sleeve img').first().waitFor({ state: 'detached' });
 
-  await phone.goto(`${peer.httpUrl}/house/this-computer#lookup`);
+  await phone.goto(`${peer.httpUrl}/house#lookup`);
   await phone.getByRole('switch', { name: lookup.setting, checked: true }).tap();
   t.equal(...(await eventually(async () => (await asMachine(peer, '/api/status')).json.lookup, false)));
 });

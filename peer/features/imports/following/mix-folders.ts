@@ -2,6 +2,7 @@
 // those of the folders in which a stored file has changed since.
 import { dirname, join } from 'node:path';
 import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
+import { expectGarbage } from '../../../../lib/system/heap-size.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
 import { inNaturalOrder } from './path-order.ts';
 
@@ -57,6 +58,7 @@ export class MixFolders {
   async #mixesAmong(batches: AsyncIterable<string[]>): Promise<string[]> {
     const albums = new Map<string, Set<string>>();
     for await (const paths of batches) {
+      expectGarbage();
       for (let i = 0; i < paths.length; i += FILES_AT_ONCE) {
         for (const file of await this.#files.getMany(paths.slice(i, i + FILES_AT_ONCE))) {
           if (!file?.description?.tags.album) continue;

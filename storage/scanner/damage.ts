@@ -1,6 +1,16 @@
 // Tells damage from an edit. A scan is compared with the earlier record of its path, and new audio also with the songs
 // that it resembles, because it may be a moved or copied file. A damaged file gets the description of the good one, so
 // the song goes on playing from its copies until a person repairs the file or accepts the change.
+//
+// Damage that no check has found yet still passes for an edit if the file:
+// - moves to another computer;
+// - is a bad copy that can't be read as a song, or whose good file was renamed after the copying (or retagged, if the
+//   copy kept its creation time);
+// - is retagged or copied under another name, and has two chunks or fewer, is damaged in half of its chunks or only in
+//   digital silence, or no longer has its audio's length;
+// - is both retagged and moved, and is a WMA file, a fragmented MP4 or an Ogg file with a new cover;
+// - is a Matroska file that a tagger rewrites.
+// A damaged header may also pass for new tags if the file is renamed, copied or gets other permissions.
 import { basename } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';

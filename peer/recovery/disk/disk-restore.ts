@@ -37,7 +37,8 @@ import {
 
 const needsAll: Need = () => 'missing';
 
-/** A preview must answer within seconds, so it can't read a whole disk that has lost its index. */
+/** A preview must answer within seconds, so it can't read a whole disk that has lost its index. Beyond this,
+ *  all unlisted songs count as missing, and the offer's dialog may count more songs than its card. */
 const PREVIEW_READ_BYTES_MAX = 250e6;
 
 export interface DiskRequest {

@@ -1,5 +1,6 @@
 // Keeps `in playlist` rules pointing at their playlist when it gets another name. A rule holds only a name, and several
-// people may use the same one, so the first step is to work out which playlist the rule means.
+// people may use the same one, so the first step is to work out which playlist the rule means. A rule that is
+// saved on a computer that hasn't heard of the rename keeps the old name.
 import { groupBy } from '../../../../lib/collections/group-by.ts';
 import { encode } from '../../../../lib/codec.ts';
 import type { Visibility } from '../../../../lib/api/playlists.ts';

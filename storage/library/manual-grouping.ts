@@ -20,6 +20,8 @@ export const mergedAs = (key: string): string => MERGE + key;
 const after = (prefix: string, value = ''): string =>
   value.startsWith(prefix) ? (value.slice(prefix.length).split(FORMERLY)[0] as string) : '';
 
+/** The half that stays behind has a split without a name. */
+export const isSplit = (value = ''): boolean => value.startsWith(SPLIT);
 export const labelOf = (value?: string): string => after(SPLIT, value);
 export const mergeKeyOf = (value?: string): string => after(MERGE, value);
 

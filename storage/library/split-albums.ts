@@ -7,9 +7,14 @@
 import type { Album, LibrarySong } from './album-artist-genre.ts';
 import { haveOtherTrackLists } from './grouping/editions.ts';
 import { digitsOf } from './ids-before-edits.ts';
+import { isSplit } from './manual-grouping.ts';
 import { COLUMN } from './table/columns.ts';
 
+const isSplitByHand = ({ songs }: Album): boolean => [...songs].some(({ albumTags }) => isSplit(albumTags.edition));
+
 function wereOneAlbum(a: Album, b: Album): boolean {
+  if (isSplitByHand(a) && isSplitByHand(b)) return true;
+
   const songs = [...a.songs];
   const others = [...b.songs];
   const shareCell = (column: typeof COLUMN.albumKey | typeof COLUMN.concertOf): boolean => {
@@ -21,9 +26,12 @@ function wereOneAlbum(a: Album, b: Album): boolean {
   return !areNamesakes || shareCell(COLUMN.concertOf) || !haveOtherTrackLists(songs, others);
 }
 
-/** How many of an album's songs had this album id before they were retagged or edited. */
-export const songsFrom = ({ songs }: Album, former: string): number =>
-  [...songs].filter(({ albumTags }) => albumTags.former?.includes(digitsOf(former))).length;
+/** How many of an album's songs had this album id before they were retagged or edited. A half that was split off by hand
+ *  is an heir however small it is, so it has no count. */
+export const songsFrom = (album: Album, former: string): number =>
+  isSplitByHand(album)
+    ? 0
+    : [...album.songs].filter(({ albumTags }) => albumTags.former?.includes(digitsOf(former))).length;
 
 /** @param claimants the albums that claim a former id, starting with the one that the id opens */
 export function halvesAmong(claimants: readonly Album[]): readonly Album[] {

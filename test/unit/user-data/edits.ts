@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { correctionsOf, merged } from '../../../peer/library/versions.ts';
+import { correctionsOf, groupOf, merged, split } from '../../../peer/library/versions.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { correctionBackup } from '../../../peer/user-data/correction-backup.ts';
 import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
@@ -244,4 +244,15 @@ t.test('the fields that 0.9 would refuse in a backup have lines of their own', a
     new Set(lines.map(({ type, field = '' }) => `${type} ${field}`.trim())),
     new Set(['albumEdit albumArtist', 'edit artist', 'albumEdit disc', 'formerId']),
   );
+});
+
+t.test('a like on an album that is split by hand is on each half, however small', async (t) => {
+  const files = ['a', 'a', 'b'].map((folder, i) => file(`Song ${i}`, { folder, track: i + 1 }));
+  const { all, after, corrections, library, people, track } = house(t, files);
+  const { id } = track(all[0]!).album!.of;
+  await people.stars.star(anna, [{ what: 'album', id, name: 'Reeds' }]);
+
+  const halves = split(groupOf(library, id), { part: all[2]!, name: 'Bonus' });
+  await after(corrections.group(anna, 'edition', correctionsOf(halves)));
+  t.equal(new Set(people.stars.albumsOf(anna.profile).map((liked) => liked.id)).size, 2);
 });

@@ -27,6 +27,8 @@ export function contradictions(log: readonly Event[], people: ReadonlyMap<string
       // before anything was acknowledged there may be nothing
       const may = new Set<boolean | undefined>(words.slice(Math.max(0, last)).map(({ deleted }) => deleted));
       if (last < 0) may.add(undefined);
+      // An undo brings back another person's edit, if it had replaced one.
+      if (key.startsWith('correction/') && may.has(true)) may.add(false);
       const event = found.get(`${origin} ${key}`);
       const is = event && event.deleted === true;
       if (!may.has(is)) wrong.push(`${key} of ${origin} is ${said(is)}, and should be ${[...may].map(said).join(' or ')}`);
@@ -58,14 +60,17 @@ export interface Shown {
 
 const MARKS = ['star', 'hidden', 'correction'];
 
-/** By the rules, from the log, in which events stand in the order of their stamps. */
-export function predict(log: readonly Event[]): Shown {
+/** By the rules, from the log, in which events stand in the order of their stamps.
+ *  @param seen settles the likes and hidings on which hosts disagree, because those go by time. `broken` checks them. */
+export function predict(log: readonly Event[], seen: Shown): Shown {
   const deleted = new Set(log.filter((event) => event.deleted).map(({ key }) => key));
   const newest = new Map(log.map((event) => [event.key, event]));
   const isThere = (kind: string) => (key: string): boolean => newest.get(key)?.kind === kind && !deleted.has(key);
   const playlists = [...newest.keys()].filter(isThere('playlist'));
   const items = [...newest.keys()].filter(isThere('item')).filter((key) => playlists.includes(`playlist/${key.split('/')[1]}`));
-  const marks = [...newest.values()].filter((event) => MARKS.includes(event.kind) && !event.deleted).map(({ key }) => key);
+  const isContested = (key: string): boolean => isTimed(key) && deleted.has(key) && log.some((event) => event.key === key && !event.deleted);
+  const counts = (event: Event): boolean => (isContested(event.key) ? seen.marks.includes(event.key) : !event.deleted);
+  const marks = [...newest.values()].filter((event) => MARKS.includes(event.kind) && counts(event)).map(({ key }) => key);
   return { playlists: playlists.sort(), items: items.sort(), marks: marks.sort() };
 }
 

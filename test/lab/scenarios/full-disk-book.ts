@@ -58,6 +58,8 @@ t.test('a full data disk stops no book', { skip: skip || mpvMissing }, async (t)
   t.equal((await stored())?.index, 0, 'none of that was stored');
 
   rmSync(FILLER);
+  // A renewal before this would leave the position to the next one, a minute later.
+  await until('it has noticed the space', SOON_MS, async () => (await peer.core.status()).disk === 'ok', Boolean);
   await playForOneRenewal();
   await until('the position is stored once there is space', SOON_MS, stored, (queue) => queue?.index === 1);
   await update({ playing: false });

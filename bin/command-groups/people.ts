@@ -82,7 +82,7 @@ function declareAccounts(user: Command, all: AllOptions): void {
     .addHelpText(
       'after',
       '\nTo reset a forgotten password, run this on the computer where the person was\n' +
-        'added, or on the successor that leave or forget named.',
+        'added, or on the successor that retire or forget named.',
     )
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));

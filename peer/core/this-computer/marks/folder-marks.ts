@@ -119,7 +119,7 @@ export class FolderMarks {
     if (!this.#options.settings.marks.shown?.length) return;
     await this.#change(() => ({ shown: [] }));
 
-    // One computer is enough, because it tells the others.
+    // The withdrawal only has to reach one online computer, which replicates it to the others.
     const { members, replica } = await this.#options.session();
     const isWaiting = (): boolean => {
       const online = [...members.online()];

@@ -30,6 +30,13 @@ export interface Series {
   readonly part: string;
 }
 
+/** What a tag was once taken to say, although its bytes were the same as now (storage/library/replaced-tags.ts). */
+export interface Reading {
+  /** The name of a field of `Tags`. */
+  readonly tag: string;
+  readonly hash: string;
+}
+
 /** Facts about books and podcasts, which music doesn't have. */
 interface SpokenTags {
   /** Set if the file's folder stands for one book or show, unlike a music folder or one called Audiobooks. */
@@ -49,6 +56,7 @@ export interface ExtendedTags extends SpokenTags {
   readonly artistSorts: readonly string[];
   /** The same for `albumArtists`. */
   readonly albumArtistSorts: readonly string[];
+  readonly otherReadings?: readonly Reading[];
   readonly discTitle: string;
   /** 'Deluxe Edition', '2011 Remaster'. */
   readonly albumVersion: string;
@@ -105,7 +113,7 @@ function encodeSpokenTags({ hasOwnFolder, chaptersLeftOut = 0, series }: SpokenT
 /** A register that is too long loses groups from the end, so the longest and least useful ones come last. */
 export function encodeExtendedTags(tags: ExtendedTags): unknown[][] {
   return [
-    [tags.artistSorts, tags.albumArtistSorts],
+    [tags.artistSorts, tags.albumArtistSorts, ...(tags.otherReadings ?? []).map(({ tag, hash }) => [tag, hash])],
     [
       tags.discTitle,
       tags.albumVersion,
@@ -134,6 +142,11 @@ function decodeMovement(value: unknown): Movement {
   return { name: text(name), number: count(number), count: count(total) };
 }
 
+function decodeReading(value: unknown): Reading {
+  const [tag, hash] = list(value);
+  return { tag: text(tag), hash: text(hash) };
+}
+
 function decodeChapter(value: unknown): Chapter {
   const [startMs, title] = list(value);
   return { startMs: count(startMs), title: text(title) };
@@ -156,7 +169,7 @@ function decodeSpokenTags(value: unknown): SpokenTags {
 /** @throws PeerError BAD_OPERATION */
 export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
   if (groups.length === 0) return NO_EXTENDED_TAGS;
-  const [artistSorts, albumArtistSorts] = list(groups[0]);
+  const [artistSorts, albumArtistSorts, ...readings] = list(groups[0]);
   const [discTitle, albumVersion, releaseDate, originalReleaseDate, trackVersion] = list(groups[1]);
   const [releaseTypes, recordLabels, spoken] = list(groups[2]);
   const [bpm, explicit, isrcs, moods, groupings] = list(groups[3]);
@@ -164,6 +177,7 @@ export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
   return {
     artistSorts: texts(artistSorts),
     albumArtistSorts: texts(albumArtistSorts),
+    ...(readings.length > 0 && { otherReadings: readings.slice(0, TAG_VALUES_MAX).map(decodeReading) }),
     discTitle: text(discTitle),
     albumVersion: text(albumVersion),
     trackVersion: text(trackVersion),

@@ -16,7 +16,7 @@
 // 8        sort names: [title, artist, album, album artist]
 // 10       [id 16 of the folder, id 16 of an album that the file previously belonged to, …]
 // 11       [id 16 of an artist that the file was previously credited to, …]
-// 12       [[sort name of each artist], [sort name of each album artist]]
+// 12       [[sort name of each artist], [sort name of each album artist], [tag, hash of another reading of it], …]
 // 13       [disc title, album version, release date, original release date, track version if there is one]
 // 14       [[release types], [record labels], for a book or podcast [1 if it has its own folder, number of chapters
 //          left out, series, number in the series]]

@@ -1,8 +1,13 @@
 // Decides when a correction (edited info) lapses: it stops applying when someone changes the tag that it replaced. The
 // correction records that tag as fingerprints, each of which is the start of an encoding's id followed by a hash of the
-// tag.
+// tag, or by the start of the file's id.
+//
+// Another release or `--tag-encoding` may read the same bytes differently, which is no change. The file's id shows that.
+// Corrections of releases up to 0.9 lack it, and any retagging changes it, so a file also lists its other readings.
 import { contentId } from '../../lib/ids.ts';
+import { TAG_VALUES_MAX } from '../../lib/limits.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
+import type { Reading } from '../../lib/music/extended-tags.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { ADDED_GENRES } from '../../lib/playback/resumable.ts';
 
@@ -23,8 +28,33 @@ function textOf(file: FileDescription, tag: Tag): string {
   return text === '' && tag === 'albumArtist' ? textOf(file, 'artist') : text;
 }
 
-const fingerprintOf = (file: FileDescription, tag: Tag): string =>
-  encodingOf(file) + contentId('tag', textOf(file, tag)).slice(0, DIGITS);
+const hashOf = (file: FileDescription, tag: Tag): string => contentId('tag', textOf(file, tag)).slice(0, DIGITS);
+const fingerprintOf = (file: FileDescription, tag: Tag): string => encodingOf(file) + hashOf(file, tag);
+
+/** Empty if a cue sheet gives the tags, because it can change while the file stays the same. */
+const fingerprintsOfBytes = (files: readonly FileDescription[]): string[] =>
+  files.some(({ excerpt }) => excerpt) ? [] : files.map((file) => encodingOf(file) + file.file.slice(0, DIGITS));
+
+function withReadings(file: FileDescription, added: readonly Reading[]): FileDescription {
+  if (added.length === 0) return file;
+  const all = [...(file.details.otherReadings ?? []), ...added];
+  const distinct = new Map(all.map((reading) => [reading.tag + reading.hash, reading]));
+  return { ...file, details: { ...file.details, otherReadings: [...distinct.values()].slice(0, TAG_VALUES_MAX) } };
+}
+
+/** Records how another description of the same bytes has read them. */
+export function withReadingsOf(file: FileDescription, other: FileDescription): FileDescription {
+  const differing = TAGS.filter((tag) => textOf(other, tag) !== textOf(file, tag));
+  const readings = differing.map((tag) => ({ tag, hash: hashOf(other, tag) }));
+  return withReadings(file, [...(other.details.otherReadings ?? []), ...readings]);
+}
+
+/** A retagged file keeps the other readings of the tags that stayed the same. */
+export function withUnchangedReadings(file: FileDescription, before: FileDescription): FileDescription {
+  const isUnchanged = ({ tag }: Reading): boolean =>
+    TAGS.some((each) => each === tag && textOf(before, each) === textOf(file, each));
+  return withReadings(file, before.details.otherReadings?.filter(isUnchanged) ?? []);
+}
 
 /** The file as releases up to 0.5 read it from an ID3 tag. Reading more of a genre is not a change of the tag. */
 function withFormerGenres(file: FileDescription): FileDescription {
@@ -51,8 +81,10 @@ export const areFingerprints = (value: unknown): value is readonly string[] =>
 export function fingerprintsOf(field: string, files: readonly FileDescription[]): readonly string[] | undefined {
   const tag = tagOf(field);
   if (!tag || files.length === 0) return undefined;
-  const all = [...new Set(files.map((file) => fingerprintOf(file, tag)))];
-  return areFingerprints(all) ? all : undefined;
+  const tags = [...new Set(files.map((file) => fingerprintOf(file, tag)))];
+  return areFingerprints(tags)
+    ? [...tags, ...new Set(fingerprintsOfBytes(files))].slice(0, FINGERPRINTS_MAX)
+    : undefined;
 }
 
 /** Whether the files of one entry have a new tag, and none has the old one. So a correction outlasts wiped tags, and the
@@ -67,6 +99,16 @@ export function hasLapsed(
   const tagged = files.filter(
     (file) => textOf(file, tag) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
   );
+  if (tagged.length === 0) return false;
+
   const readings = field === 'genre' ? [...tagged, ...tagged.map(withFormerGenres)].flatMap(withAnyAddedGenre) : tagged;
-  return tagged.length > 0 && !readings.some((file) => replaced.includes(fingerprintOf(file, tag)));
+  const otherReadings = tagged.flatMap((file) =>
+    (file.details.otherReadings ?? []).filter((other) => other.tag === tag).map(({ hash }) => encodingOf(file) + hash),
+  );
+  const current = [
+    ...readings.map((file) => fingerprintOf(file, tag)),
+    ...otherReadings,
+    ...fingerprintsOfBytes(files),
+  ];
+  return !current.some((fingerprint) => replaced.includes(fingerprint));
 }

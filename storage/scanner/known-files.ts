@@ -11,15 +11,14 @@ import { type DescriptionOutline, encodeHolding, type FileDescription } from '..
 import { isOriginal, type Original } from '../files/verify-original.ts';
 import { otherArtists } from '../library/names.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
-import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { damagedCopiesOf, recordToKeep } from './damage.ts';
 import type { StoredFile } from './earlier-reading.ts';
 import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
-import { formerIdsOf } from './former-ids.ts';
 import { hasGrown } from './growth.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
+import { withHistory } from './history.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
 import { lostFilesOf, setAside } from './lost-songs.ts';
@@ -63,21 +62,6 @@ export interface KnownFilesOptions extends IdSources {
   readonly onKept: (paths: readonly string[]) => void;
   /** Called when storing a change has failed, and these paths have been rolled back. */
   readonly onTakenBack: (paths: readonly string[], error: unknown) => void;
-}
-
-/** A retagged file keeps the time when it was added, and lists its former albums and artists, whose ids apps store. */
-function inheritHistory(description: FileDescription, before: FileDescription): FileDescription {
-  const { details } = description;
-  const addedMs = before.details.addedMs || details.addedMs;
-  return { ...description, details: { ...details, addedMs, ...formerIdsOf({ before, after: description }) } };
-}
-
-/** A cue track that is new inherits the history of the whole file. */
-function withHistory(file: KnownFile, before: FileDescription | null | undefined, cueBefore?: CueTracks): KnownFile {
-  const { description, cue } = file;
-  if (!description || !before) return file;
-  const tracks = cue?.tracks.map((track, i) => inheritHistory(track, cueBefore?.tracks[i] ?? before)) ?? [];
-  return { ...file, description: inheritHistory(description, before), ...(cue && { cue: { ...cue, tracks } }) };
 }
 
 /** An unchanged description doesn't need to be announced again. */
@@ -403,10 +387,8 @@ export class KnownFiles {
 
   /** A file inherits the history of its earlier record. A new path inherits that of a recently deleted song. */
   #planWrite(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
-    const description = before
-      ? before.description
-      : file.description && this.#lost.get(file.description.song)?.description;
-    const after = withHistory(file, description, before?.cue);
+    const earlier = before ?? (file.description ? this.#lost.get(file.description.song) : undefined);
+    const after = withHistory(file, earlier?.description, earlier?.cue);
     return {
       writes: [{ path: file.path, file: after, manifest }],
       announce: () => this.#announce(before, after, manifest, cause),

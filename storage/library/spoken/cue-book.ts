@@ -58,6 +58,14 @@ function formerIdsOf(all: readonly FileDescription[]): Pick<FileDetails, 'former
   };
 }
 
+/** The book's title and artist may be the sheet's album and album artist, and so have their other readings too. */
+function otherReadingsOf(file: FileDescription, [first]: SheetTracks): Pick<FileDetails, 'otherReadings'> {
+  const ofSheet = first.details.otherReadings?.flatMap(({ tag, hash }) =>
+    tag === 'album' || tag === 'albumArtist' ? { tag: tag === 'album' ? 'title' : 'artist', hash } : [],
+  );
+  return ofSheet ? { otherReadings: [...(file.details.otherReadings ?? []), ...ofSheet] } : {};
+}
+
 /** The file as the library shows it. */
 export function describeCueBook(file: FileDescription, tracks: SheetTracks): FileDescription {
   const { tags, guessed } = tagsOf(file, tracks);
@@ -72,6 +80,7 @@ export function describeCueBook(file: FileDescription, tracks: SheetTracks): Fil
     ...{ guessed, albumArtists, albumArtistSorts, composers, discs, releaseDate },
     ...fromSheet,
     ...formerIdsOf([file, ...tracks]),
+    ...otherReadingsOf(file, tracks),
     tracks: tags.track === file.tags.track ? file.details.tracks : sheet.tracks,
     artists: isFirstArtist ? sheet.artists : albumArtists,
     artistSorts: isFirstArtist ? sheet.artistSorts : albumArtistSorts,

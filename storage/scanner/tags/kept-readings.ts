@@ -1,5 +1,5 @@
-// Undoes changes that music-metadata 13 makes to fields that people can edit. An edit lapses when the tag that it
-// replaced changes (library/replaced-tags.ts), and another reading of the same tag can't be told from such a change.
+// Undoes changes that music-metadata 13 makes to fields that people can edit. The edits in a backup of release 0.9 only
+// record how a tag was read, so in a new house another reading would make them lapse (library/replaced-tags.ts).
 import type { IAudioMetadata } from 'music-metadata';
 
 type Metadata = Pick<IAudioMetadata, 'format' | 'native' | 'common'>;

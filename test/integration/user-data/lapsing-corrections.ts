@@ -49,7 +49,7 @@ t.test('a new edit lapses when its tag changes, also after a restore, and an exi
 
 t.test('an edit outlasts wiped tags, a duplicate and another encoding', async (t) => {
   const file = describeFile({ title: 'Old' });
-  const retagged = { ...file, tags: { ...file.tags, title: 'New' } };
+  const retagged = describeFile({ song: file.song, title: 'New' });
   const wiped = { ...retagged, details: { ...file.details, guessed: ['title' as const] } };
   const cases = [[retagged], [wiped], [retagged, file], [{ ...retagged, song: 'f'.repeat(32) as SongId }]];
   const lapsed = cases.map((files) => hasLapsed('title', fingerprintsOf('title', [file]), files));

@@ -10,7 +10,7 @@ import { mostComplete } from '../../../../storage/library/completeness.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { artistIdOf, NO_ARTIST, otherSongsIdOf } from '../../../../storage/library/names.ts';
 import { albumOrOthers } from '../../../../storage/library/other-songs.ts';
-import { fingerprintsOf } from '../../../../storage/library/replaced-tags.ts';
+import { fingerprintsOfNinth } from '../../../fixtures/parts/fingerprints.ts';
 import { formerIdsOf } from '../../../../storage/scanner/former-ids.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac } from '../../../fixtures/audio.ts';
@@ -123,7 +123,7 @@ t.test('unknown CDs are also told apart by their folders, or else by their lengt
 t.test('a name that someone gave an unknown CD with release 0.8 stays', async (t) => {
   const files = (await unknownCds()).slice(0, 3);
   const before = files.map((file) => asReleased(file, { album: '' }));
-  const correction = { album: 'Holiday', replaced: { album: fingerprintsOf('album', before) ?? [] } };
+  const correction = { album: 'Holiday', replaced: { album: fingerprintsOfNinth('album', before) } };
   t.same(listed(libraryWith(files, { of: () => correction })), [': Holiday, 3']);
   t.equal(mostComplete([before[0]!, files[0]!]), files[0], 'a computer with that release hides no CD');
 });

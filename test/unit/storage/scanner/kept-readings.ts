@@ -1,9 +1,10 @@
 // Files that music-metadata 13 reads differently from version 11, which releases up to 0.9 used.
 import t from 'tap';
 import type { Tags } from '../../../../lib/music/song.ts';
-import { fingerprintsOf, hasLapsed } from '../../../../storage/library/replaced-tags.ts';
+import { hasLapsed } from '../../../../storage/library/replaced-tags.ts';
 import { id3v1, m4a } from '../../../fixtures/audio.ts';
 import { asfFile, flacFile, id3File, scannerIn } from '../../../fixtures/music/tagged-files.ts';
+import { fingerprintsOfNinth } from '../../../fixtures/parts/fingerprints.ts';
 
 const scan = scannerIn(t.testdir({}));
 
@@ -40,7 +41,7 @@ function aacFile(channels: number): Buffer {
   return file;
 }
 
-t.test('edits that were made with release 0.9 still apply', async (t) => {
+t.test('the edits in a backup of release 0.9 apply to files that are scanned for the first time', async (t) => {
   const staleTrack = id3v1({ title: 'Boats' }).fill(7, 126, 127);
   const files: [name: string, bytes: Buffer, asReleased: Partial<Tags>][] = [
     ['keyed.m4a', withKeyedTitle({}), { title: '' }],
@@ -57,7 +58,7 @@ t.test('edits that were made with release 0.9 still apply', async (t) => {
     const now = await scan(name, bytes);
     const before = { ...now, tags: { ...now.tags, ...asReleased } };
     for (const field of Object.keys(asReleased))
-      t.notOk(hasLapsed(field, fingerprintsOf(field, [before]), [now]), `the ${field} of ${name}`);
+      t.notOk(hasLapsed(field, fingerprintsOfNinth(field, [before]), [now]), `the ${field} of ${name}`);
   }
 });
 

@@ -5,7 +5,7 @@ import type { FileDescription } from '../../../../../lib/music/song.ts';
 import type { Correction } from '../../../../../storage/library/correction.ts';
 import { mergedAs, splitAs } from '../../../../../storage/library/manual-grouping.ts';
 import { albumIdOf } from '../../../../../storage/library/names.ts';
-import { fingerprintsOf } from '../../../../../storage/library/replaced-tags.ts';
+import { fingerprintsOfNinth } from '../../../../fixtures/parts/fingerprints.ts';
 import { splitPart } from '../../../../../storage/library/spoken/part-numbers.ts';
 import { inPlayingOrder } from '../../../../../storage/library/track-order.ts';
 import { type Fields, flacFile, scannerIn } from '../../../../fixtures/music/tagged-files.ts';
@@ -301,7 +301,7 @@ const asReleased = {
   ...subtitled.descriptions[0]!,
   tags: { ...subtitled.descriptions[0]!.tags, title: 'Gale (A Novel)' },
 };
-const retitled = { title: 'Storm', replaced: { title: fingerprintsOf('title', [asReleased])! } };
+const retitled = { title: 'Storm', replaced: { title: fingerprintsOfNinth('title', [asReleased]) } };
 t.equal(
   shelfOf(edited(subtitled.descriptions, [retitled]))[0],
   'Gale: Storm',

@@ -14,13 +14,14 @@ type Program = Pick<
   'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'execve' | 'platform'
 >;
 
-/** Runs the same command again in this process, with the settings, and then doesn't return. A service has them already. */
+/** Runs `start` again in this process, with the settings, and then doesn't return. A service has them already. The
+ *  arguments haven't been parsed yet, so another command with that word is run again too, which does no harm. */
 export function restartWithAllocatorSettings(program: Program = process): void {
   const { argv, argv0, channel, env, execArgv, execPath, platform } = program;
   const hasSettings = argv0 === RESTARTED_AS || env['MALLOC_ARENA_MAX'] !== undefined;
   // Node would close a channel to the parent process, and the other descriptors that it has inherited.
   const needsDescriptor = channel !== undefined || argv.some((argument) => DESCRIPTOR_PATH.test(argument));
-  if (platform !== 'linux' || hasSettings || needsDescriptor) return;
+  if (platform !== 'linux' || !argv.includes('start') || hasSettings || needsDescriptor) return;
 
   program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });
 }

@@ -14,5 +14,9 @@ if (Number.parseInt(process.versions.node) < Number(needed)) {
   );
   process.exitCode = 1;
 } else {
-  void import('./spotify-peer.ts');
+  // The restart comes first, so that the command line is loaded only once.
+  void import('./allocator.ts').then((allocator) => {
+    allocator.restartWithAllocatorSettings();
+    return import('./spotify-peer.ts');
+  });
 }

@@ -30,6 +30,7 @@ t.test('it is not run again if that would gain nothing, lose its parent or its j
     { platform: 'darwin' },
     { env: { MALLOC_ARENA_MAX: '2' } },
     { channel: {} },
+    { argv: ['/bin/node', 'peer.js', 'status'] },
     { argv: ['/bin/node', 'peer.js', 'start', '--network-key', '/proc/self/fd/11'] },
     { argv: ['/bin/node', 'peer.js', 'start', '--network-key=/dev/fd/3'] },
     { argv0: 'spotify-peer' },

@@ -50,10 +50,16 @@ export class NumberColumn {
   rowsWithBits(mask: number): number[] {
     const words = this.#words;
     const bits = this.#bits;
-    const length = this.#length;
+    const wanted = mask | 0;
+    // Every search runs this loop, so it leaves the next row's bits in `value`. A mask that fits can't match them.
+    const length = 32 - Math.clz32(mask) <= bits ? this.#length : 0;
+
     const rows: number[] = [];
-    for (let row = 0; row < length; row++)
-      if ((mask & ~(bits === 32 ? (words[row] as number) : read(words, bits, row))) === 0) rows.push(row);
+    for (let row = 0, bit = 0; row < length; row++, bit += bits) {
+      const at = bit >>> 5;
+      const value = ((words[at] as number) >>> bit) | (((words[at + 1] as number) << 1) << ~bit);
+      if ((value & wanted) === wanted) rows.push(row);
+    }
     for (const [row, value] of this.#exceptions) if ((mask & ~value) === 0) rows.push(row);
     return rows;
   }

@@ -92,7 +92,7 @@ const UnreachableSchema = object({
   via: { ...id, description: 'A computer that is connected to both' },
   viaName: text,
   cause: {
-    ...extensible(['local', 'open-network', 'no-tunnel-here', 'no-tunnel-there', 'older-version', 'tunnel-blocked']),
+    ...extensible(['local', 'open-network', 'no-tunnel-here', 'no-tunnel-there', 'tunnel-blocked']),
     description: 'The likely cause, as explained in docs/reference/doctor.md',
   },
   tunnel: { ...nullable(text), description: 'Its VPN address; null if it has announced none' },

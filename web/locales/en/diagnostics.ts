@@ -44,7 +44,6 @@ export const unreachable = {
     'open-network': () => 'Only a private house can connect two locations. Select “Make private” on this page.',
     'no-tunnel-here': ({ here }) => `${here} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
     'no-tunnel-there': ({ name }) => `${name} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
-    'older-version': ({ name }) => `Update spotify-peer on ${name}, so that it shares its VPN address.`,
     'tunnel-blocked': ({ tunnel }) =>
       `It doesn’t respond at ${tunnel}. Check that each computer is listed in the other’s WireGuard configuration, or that your Tailscale access rules allow the connection.`,
   } as Advice,

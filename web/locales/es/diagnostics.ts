@@ -30,7 +30,6 @@ export const unreachable: Texts['unreachable'] = {
     'open-network': () => 'Solo una casa privada puede unir dos ubicaciones. Elige «Hacer privada» en esta página.',
     'no-tunnel-here': ({ here }) => `${here} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
     'no-tunnel-there': ({ name }) => `${name} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
-    'older-version': ({ name }) => `Actualiza spotify-peer en ${name} para que comparta su dirección de VPN.`,
     'tunnel-blocked': ({ tunnel }) =>
       `No responde en ${tunnel}. Comprueba que cada ordenador figura en la configuración de WireGuard del otro, o que las reglas de acceso de Tailscale permiten la conexión.`,
   },

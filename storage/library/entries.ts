@@ -7,6 +7,7 @@ import { type FilePlaces, placesOf } from './file-places.ts';
 import { plainName, splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, artistIdOf, creditedArtists, hashOf } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
+import { withReadingsOf } from './replaced-tags.ts';
 import { describeCueBook, isCueBook, sharedTagsOf, type SheetTracks } from './spoken/cue-book.ts';
 
 /** An `image` still plays, but isn't listed: an album's file that a cue sheet splits, or a cue track of a book. */
@@ -63,28 +64,43 @@ export function entriesOf(audio: SongId, encoding: Song | undefined, holdings: r
 function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: readonly Holding[]): UnplacedEntry[] {
   if (encoding && holdings.length === 1) return withIds(audio, [{ state: 'live', shown: encoding.shown, others: [] }]);
 
-  const files = new Map(encoding?.files.map((file) => [file.description.file, file]));
+  const withReadings = sharingReadings(holdings);
+  const existing = encoding?.files.map((file) => ({ ...file, description: withReadings(file.description) }));
+  const files = new Map(existing?.map((file) => [file.description.file, file]));
   const gone: SongFile[] = [];
   const excerpts: SongFile[] = [];
   for (const { description } of holdings) {
     const file = description.goneAtMs === undefined ? files.get(description.file) : undefined;
-    if (description.excerpt) excerpts.push({ owners: [], providers: [], ...file, description });
+    if (description.excerpt)
+      excerpts.push({ owners: [], providers: [], ...file, description: withReadings(description) });
     else if (!files.has(description.file)) gone.push({ description, owners: [], providers: [] });
   }
 
   const tracks = cueTracks(audio, excerpts, encoding);
-  const book = tracks.length > 0 ? cueBook(audio, encoding?.files ?? gone, tracks) : undefined;
+  const book = tracks.length > 0 ? cueBook(audio, existing ?? gone, tracks) : undefined;
   if (book) return book;
   if (encoding && tracks.some(({ state }) => state === 'live'))
     return [...withIds(audio, [{ state: 'image', shown: encoding.shown, others: [] }]), ...tracks];
 
-  const live = byAlbum(encoding?.files ?? [], 'live');
+  const live = byAlbum(existing ?? [], 'live');
   const liveAlbums = new Set(live.map(({ shown }) => albumOf(shown)));
   const deleted = byAlbum(gone, 'gone').filter(
     ({ shown }) => live.length === 0 || (namesAlbum(shown) && !liveAlbums.has(albumOf(shown))),
   );
   const successor = successorIn(gone);
   return [...withIds(audio, [...live, ...deleted.map((draft) => ({ ...draft, successor }))]), ...tracks];
+}
+
+/** One description of a file or cue track is shown, but an edit may have been made while it was that of another computer,
+ *  or of a file that has been deleted since. A deleted cue track doesn't count, because its sheet may have changed. */
+function sharingReadings(holdings: readonly Holding[]): (description: FileDescription) => FileDescription {
+  const keyOf = ({ file, excerpt }: FileDescription): string => `${file} ${excerpt?.index}`;
+  const descriptions = holdings.map(({ description }) => description);
+  const byBytes = Map.groupBy(
+    descriptions.filter(({ excerpt, goneAtMs }) => !excerpt || goneAtMs === undefined),
+    keyOf,
+  );
+  return (own) => byBytes.get(keyOf(own))?.reduce(withReadingsOf, own) ?? own;
 }
 
 /** Sorts files by how complete their tags are. */

@@ -31,9 +31,10 @@ function textOf(file: FileDescription, tag: Tag): string {
 const hashOf = (file: FileDescription, tag: Tag): string => contentId('tag', textOf(file, tag)).slice(0, DIGITS);
 const fingerprintOf = (file: FileDescription, tag: Tag): string => encodingOf(file) + hashOf(file, tag);
 
-/** Empty if a cue sheet gives the tags, because it can change while the file stays the same. */
-const fingerprintsOfBytes = (files: readonly FileDescription[]): string[] =>
-  files.some(({ excerpt }) => excerpt) ? [] : files.map((file) => encodingOf(file) + file.file.slice(0, DIGITS));
+const fingerprintOfBytes = (file: FileDescription): string => encodingOf(file) + file.file.slice(0, DIGITS);
+
+/** A cue sheet can change while its file stays the same, so the file's id then shows nothing. */
+const hasSheet = (files: readonly FileDescription[]): boolean => files.some(({ excerpt }) => excerpt);
 
 function withReadings(file: FileDescription, added: readonly Reading[]): FileDescription {
   if (added.length === 0) return file;
@@ -44,6 +45,7 @@ function withReadings(file: FileDescription, added: readonly Reading[]): FileDes
 
 /** Records how another description of the same bytes has read them. */
 export function withReadingsOf(file: FileDescription, other: FileDescription): FileDescription {
+  if (other === file) return file;
   const differing = TAGS.filter((tag) => textOf(other, tag) !== textOf(file, tag));
   const readings = differing.map((tag) => ({ tag, hash: hashOf(other, tag) }));
   return withReadings(file, [...(other.details.otherReadings ?? []), ...readings]);
@@ -82,9 +84,8 @@ export function fingerprintsOf(field: string, files: readonly FileDescription[])
   const tag = tagOf(field);
   if (!tag || files.length === 0) return undefined;
   const tags = [...new Set(files.map((file) => fingerprintOf(file, tag)))];
-  return areFingerprints(tags)
-    ? [...tags, ...new Set(fingerprintsOfBytes(files))].slice(0, FINGERPRINTS_MAX)
-    : undefined;
+  const bytes = new Set(hasSheet(files) ? [] : files.map(fingerprintOfBytes));
+  return areFingerprints(tags) ? [...tags, ...bytes].slice(0, FINGERPRINTS_MAX) : undefined;
 }
 
 /** Whether the files of one entry have a new tag, and none has the old one. So a correction outlasts wiped tags, and the
@@ -108,7 +109,7 @@ export function hasLapsed(
   const current = [
     ...readings.map((file) => fingerprintOf(file, tag)),
     ...otherReadings,
-    ...fingerprintsOfBytes(files),
+    ...(hasSheet(files) ? [] : tagged.map(fingerprintOfBytes)),
   ];
   return !current.some((fingerprint) => replaced.includes(fingerprint));
 }

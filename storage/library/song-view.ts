@@ -7,7 +7,6 @@ import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { bestPictured, guestPictureOf } from './artist-picture-rank.ts';
 import { compareCompleteness } from './completeness.ts';
-import { withReadingsOf } from './replaced-tags.ts';
 import type { UnreadableTable } from './table/unreadable-table.ts';
 
 export interface Holding<File = FileDescription> {
@@ -78,7 +77,7 @@ export function withEarlierFiles(holdings: readonly Holding[]): readonly Holding
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
 export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>
-  mergeFiles(id, withSharedReadings(withSharedChapters(withSharedPictures(holdings))), context, compareCompleteness);
+  mergeFiles(id, withSharedChapters(withSharedPictures(holdings)), context, compareCompleteness);
 
 /** Several computers may have one file, while only one of them has its artist's picture next to it. */
 function withSharedPictures(holdings: readonly Holding[]): readonly Holding[] {
@@ -112,17 +111,6 @@ function withSharedChapters(holdings: readonly Holding[]): readonly Holding[] {
     const { chapters, chaptersLeftOut } = fullest.details;
     const details = { ...description.details, chapters, ...(chaptersLeftOut && { chaptersLeftOut }) };
     return { ...holding, description: { ...description, details } };
-  });
-}
-
-/** Only one description of a file is shown, but an edit may have been made while it was that of another computer. */
-function withSharedReadings(holdings: readonly Holding[]): readonly Holding[] {
-  if (holdings.length <= 1) return holdings;
-  const descriptions = holdings.map(({ description }) => description);
-  return holdings.map((holding) => {
-    const own = holding.description;
-    const others = descriptions.filter((other) => other !== own && other.file === own.file);
-    return { ...holding, description: others.reduce(withReadingsOf, own) };
   });
 }
 

@@ -2,11 +2,10 @@
 // store, and the other readings of its tags, which edits depend on.
 import type { FileDescription } from '../../lib/music/song.ts';
 import { withReadingsOf, withUnchangedReadings } from '../library/replaced-tags.ts';
-import type { CueTracks } from './cue/cue-tracks.ts';
 import { formerIdsOf } from './former-ids.ts';
 import type { KnownFile } from './known-file.ts';
 
-const NO_SHEET = new Uint8Array();
+type EarlierRecord = Pick<KnownFile, 'description' | 'cue' | 'sheetStamp'>;
 
 /** @param isUnchanged both were read from the same bytes */
 function inherit(after: FileDescription, before: FileDescription, isUnchanged: boolean): FileDescription {
@@ -15,24 +14,35 @@ function inherit(after: FileDescription, before: FileDescription, isUnchanged: b
   return { ...after, details: { ...details, addedMs, ...formerIdsOf({ before, after }) } };
 }
 
+/** A sheet that is too large to be stored is compared by the state of its folder's sheets. */
+function hasSameSheet(a: EarlierRecord, b: EarlierRecord): boolean {
+  const mine = a.cue?.sheetBytes;
+  const theirs = b.cue?.sheetBytes;
+  return mine && theirs ? Buffer.compare(mine, theirs) === 0 : a.sheetStamp === b.sheetStamp;
+}
+
 /** A cue track that is new inherits the history of the whole file. */
-export function withHistory(
-  file: KnownFile,
-  before: FileDescription | null | undefined,
-  cueBefore?: CueTracks,
-): KnownFile {
+export function withHistory(file: KnownFile, earlier: EarlierRecord | undefined): KnownFile {
   const { description, cue } = file;
+  const before = earlier?.description;
   if (!description || !before) return file;
 
   const isSameFile = description.file === before.file;
-  const isSameSheet = Buffer.compare(cue?.sheetBytes ?? NO_SHEET, cueBefore?.sheetBytes ?? NO_SHEET) === 0;
+  const isSameSheet = isSameFile && hasSameSheet(file, earlier);
   const tracks = cue?.tracks.map((track, i) => {
-    const earlier = cueBefore?.tracks[i];
-    return inherit(track, earlier ?? before, earlier !== undefined && isSameFile && isSameSheet);
+    const trackBefore = earlier.cue?.tracks[i];
+    return inherit(track, trackBefore ?? before, trackBefore !== undefined && isSameSheet);
   });
   return {
     ...file,
     description: inherit(description, before, isSameFile),
     ...(cue && tracks && { cue: { ...cue, tracks } }),
   };
+}
+
+/** Takes over the readings that the house has of a file's bytes, so that they outlast the records that have them. */
+export function withReadingsInHouse(file: KnownFile, inHouse: readonly FileDescription[]): KnownFile {
+  const { description } = file;
+  const same = inHouse.filter((other) => other.file === description?.file && !other.excerpt);
+  return description ? { ...file, description: same.reduce(withReadingsOf, description) } : file;
 }

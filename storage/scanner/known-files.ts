@@ -18,7 +18,7 @@ import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } f
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { hasGrown } from './growth.ts';
 import { heirsOf, withHistoryOfHeir } from './heirs.ts';
-import { withHistory } from './history.ts';
+import { withHistory, withReadingsInHouse } from './history.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
 import { lostFilesOf, setAside } from './lost-songs.ts';
@@ -51,7 +51,11 @@ export interface FileListener {
 
 export interface KnownFilesOptions extends IdSources {
   /** Chooses the date added of a new file. Default: its creation time. */
-  readonly dateAdded?: ((path: string, description: FileDescription) => Promise<number>) | undefined;
+  readonly dateAdded?:
+    | ((path: string, file: FileDescription, inHouse: readonly FileDescription[]) => Promise<number>)
+    | undefined;
+  /** Everything that the house has announced about a new file's audio, including deleted files. */
+  readonly knownInHouse?: ((file: FileDescription) => Promise<readonly FileDescription[]>) | undefined;
   /** May give a reason why a new song isn't shared. */
   readonly flawOf?: ((file: Original) => Promise<string | undefined> | undefined) | undefined;
   readonly store: FileStore;
@@ -250,11 +254,11 @@ export class KnownFiles {
         const tracks = cue?.tracks.map((track, i) =>
           withHistoryOfHeir(deleted.cue?.tracks[i] ?? deleted.description, track),
         );
-        const file = withHistory(
-          heir,
-          withHistoryOfHeir(deleted.description, description),
-          cue && tracks && { ...cue, tracks },
-        );
+        const file = withHistory(heir, {
+          ...deleted,
+          description: withHistoryOfHeir(deleted.description, description),
+          ...(tracks && { cue: { problems: [], ...deleted.cue, tracks } }),
+        });
 
         if (isDescribedAlike(heir, file)) return [];
         return { paths: [path], writes: [{ path, file }], announce: () => this.#announce(heir, file, null) };
@@ -321,11 +325,7 @@ export class KnownFiles {
         return { writes: [{ path, file: refused }] };
       }
 
-      const file = await withKeptId(
-        isOriginal(before) ? found : await this.#withDateAdded(found),
-        before,
-        this.#options,
-      );
+      const file = await withKeptId(isOriginal(before) ? found : await this.#asNewFile(found), before, this.#options);
       // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
       const fragment = await this.#fragmentOf(file, before);
       const kept = !isAccepted && (await recordToKeep({ before, after: file, manifest, store }));
@@ -350,9 +350,15 @@ export class KnownFiles {
     return isOriginal(before) && isOriginal(after) && (await hasGrown({ before, after })) ? before : undefined;
   }
 
-  async #withDateAdded(file: KnownFile): Promise<KnownFile> {
+  /** A file that is new here may be known to the house, as after a restore. */
+  async #asNewFile(file: KnownFile): Promise<KnownFile> {
+    const inHouse = (file.description && (await this.#options.knownInHouse?.(file.description).catch(() => []))) ?? [];
+    return this.#withDateAdded(withReadingsInHouse(file, inHouse), inHouse);
+  }
+
+  async #withDateAdded(file: KnownFile, inHouse: readonly FileDescription[]): Promise<KnownFile> {
     const { path, description, cue } = file;
-    const addedMs = description && (await this.#options.dateAdded?.(path, description).catch(() => undefined));
+    const addedMs = description && (await this.#options.dateAdded?.(path, description, inHouse).catch(() => undefined));
     if (!addedMs || addedMs === description.details.addedMs) return file;
     const dated = (each: FileDescription): FileDescription => ({ ...each, details: { ...each.details, addedMs } });
     return { ...file, description: dated(description), ...(cue && { cue: { ...cue, tracks: cue.tracks.map(dated) } }) };
@@ -368,7 +374,7 @@ export class KnownFiles {
     const replaced = isNewSong ? await lostFilesOf(file, { store, index }) : [];
 
     const [first] = replaced;
-    const after = first && !before?.description ? withHistory(file, first.description, first.cue) : file;
+    const after = first && !before?.description ? withHistory(file, first) : file;
     const own = this.#planWrite(before, after, manifest);
     if (!aside && !first) return own;
 
@@ -388,7 +394,7 @@ export class KnownFiles {
   /** A file inherits the history of its earlier record. A new path inherits that of a recently deleted song. */
   #planWrite(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
     const earlier = before ?? (file.description ? this.#lost.get(file.description.song) : undefined);
-    const after = withHistory(file, earlier?.description, earlier?.cue);
+    const after = withHistory(file, earlier);
     return {
       writes: [{ path: file.path, file: after, manifest }],
       announce: () => this.#announce(before, after, manifest, cause),

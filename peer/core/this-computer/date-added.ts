@@ -6,7 +6,6 @@ import type { Clock, WallClock } from '../../../lib/time.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
-import type { Catalog } from '../../../storage/library/catalog.ts';
 import { mostComplete } from '../../../storage/library/completeness.ts';
 import { RestoredDates } from '../../recovery/disk/restored-dates.ts';
 
@@ -20,7 +19,6 @@ interface DatesAddedOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly files: Pick<FileStore, 'all'>;
   readonly roots: () => Promise<readonly string[]>;
-  readonly catalog: () => Pick<Catalog, 'audiosOf' | 'holdingsOf'> | undefined;
 }
 
 const isBelow = (root: string, path: string): boolean => path.startsWith(root.endsWith(sep) ? root : root + sep);
@@ -37,16 +35,12 @@ export class DatesAdded {
 
   /** Prefers the date that the house already has for the file, then one from a restore, then the file's own times.
    *  @param file as it was scanned, with its creation time as the date added */
-  async of(path: string, file: FileDescription): Promise<WallClock> {
+  async of(path: string, file: FileDescription, inHouse: readonly FileDescription[]): Promise<WallClock> {
     const ownDate = await this.#fromFileTimes(path, file);
-    return (await this.#inHouse(file)) || (await this.#restored.of(file.file)) || ownDate;
-  }
-
-  async #inHouse({ song, file, payload, tags }: FileDescription): Promise<WallClock | undefined> {
-    const catalog = this.#options.catalog();
-    if (!catalog?.audiosOf(payload).length) return undefined;
-    const known = (await catalog.holdingsOf(song)).map(({ description }) => description);
-    return mostComplete(known.filter((each) => each.file === file || each.tags.album === tags.album))?.details.addedMs;
+    const known = mostComplete(
+      inHouse.filter((each) => each.file === file.file || each.tags.album === file.tags.album),
+    );
+    return known?.details.addedMs || (await this.#restored.of(file.file)) || ownDate;
   }
 
   /** Copying a collection resets its creation times and keeps its modification times, so the earlier one counts. Music

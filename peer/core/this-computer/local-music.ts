@@ -164,7 +164,6 @@ export class OwnMusic implements MachineMusic {
       clock,
       files: this.files,
       roots: () => this.#scanner.roots(),
-      catalog: () => latest()?.catalog,
     });
 
     return new Scanner({
@@ -177,7 +176,12 @@ export class OwnMusic implements MachineMusic {
       tagEncoding,
       cloudFiles,
       songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
-      dateAdded: (path, file) => dates.of(path, file),
+      knownInHouse: async ({ song, payload }) => {
+        const catalog = latest()?.catalog;
+        const holdings = catalog?.audiosOf(payload).length ? await catalog.holdingsOf(song) : [];
+        return holdings.map(({ description }) => description);
+      },
+      dateAdded: (path, file, inHouse) => dates.of(path, file, inHouse),
       flawOf: (file) => this.foldersInBackups.flawOf(file, latest()?.catalog.current),
       onFound: (file) => this.#announceChange({ after: file }),
       onChanged: (before, after, _manifest, cause) => this.#announceChange({ before, after, ...cause }),

@@ -1,4 +1,6 @@
 // An edit that was made with 0.9 outlasts another reading of its tag, and still lapses when the tag is changed.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import t from 'tap';
 import { mp3 } from '../../fixtures/audio.ts';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
@@ -61,4 +63,22 @@ t.test('an edit outlasts the loss of its computer, when another one reads the fi
 
   await fill(folders.music, await files());
   t.same(...(await shows(api, 'Boats, Я, Quay')));
+});
+
+t.test('an edit outlasts deleting its file and putting it back after a restart', options, async (t) => {
+  const old = await editedWithNinth(t);
+  await old.stop();
+  await fill(old.music, { 'other.mp3': await mp3({ seconds: 1, frequency: 600 }) });
+
+  const first = await settledPeer(t, old, { tagEncoding });
+  const titlesOn = async ({ httpUrl }: typeof first) =>
+    (await songsOn(new Listener(httpUrl, old))).map(({ title, artist }) => `${title}, ${artist}`).sort();
+  await eventually(() => titlesOn(first), ['Boats, Я', 'other, ']);
+  await rm(join(old.music, 'a.mp3'));
+  await eventually(() => titlesOn(first), ['other, ']);
+  await first.stop();
+
+  await fill(old.music, await files());
+  const second = await settledPeer(t, old, { tagEncoding });
+  t.same(...(await eventually(() => titlesOn(second), ['Boats, Я', 'other, '])));
 });

@@ -7,7 +7,7 @@ import { describeCueBook } from '../../../../storage/library/spoken/cue-book.ts'
 import { withHistory } from '../../../../storage/scanner/history.ts';
 import type { KnownFile } from '../../../../storage/scanner/known-file.ts';
 import { fingerprintsOfNinth } from '../../../fixtures/parts/fingerprints.ts';
-import { file, type FileOptions } from '../../../fixtures/parts/library.ts';
+import { deleted, file, type FileOptions, libraryWith } from '../../../fixtures/parts/library.ts';
 
 const first = file('a', { title: 'Old' });
 const reread = (before: FileDescription, tags: FileOptions) => ({ ...before, tags: { ...before.tags, ...tags } });
@@ -19,7 +19,7 @@ const stored = (description: FileDescription) => decodeHolding(description, enco
 
 function scanned(before: FileDescription, change: typeof reread, tags: FileOptions): FileDescription {
   const description = { ...change(before, tags), details: first.details };
-  return stored(withHistory({ description } as KnownFile, before).description!);
+  return stored(withHistory({ description } as KnownFile, { description: before }).description!);
 }
 
 t.test('a new edit knows its file, even in a house that has never read it before', async (t) => {
@@ -59,7 +59,7 @@ t.test('an edit of a cue track or its book lapses only if the sheet has changed'
 
   const lapsed = ['same', 'edited'].map((sheet) => {
     const now = { description: whole, cue: cue([reread(track, { album: 'Rushes' })], sheet) } as unknown as KnownFile;
-    const after = withHistory(now, whole, cue([track], 'same')).cue!.tracks[0]!;
+    const after = withHistory(now, { description: whole, cue: cue([track], 'same') }).cue!.tracks[0]!;
     return [
       hasLapsed('album', edits.album, [after]),
       hasLapsed('title', edits.title, [describeCueBook(whole, [after])]),
@@ -69,4 +69,32 @@ t.test('an edit of a cue track or its book lapses only if the sheet has changed'
     [false, false],
     [true, true],
   ]);
+});
+
+t.test('an untouched copy without the tag keeps no edit from lapsing', async (t) => {
+  const copy = file('a', { guessed: ['title'] });
+  t.ok(hasLapsed('title', fingerprintsOf('title', [first, copy]), [retagged(first, { title: 'New' }), copy]));
+});
+
+t.test('a sheet that is too large to be stored is compared by its stamp', async (t) => {
+  const track = { ...first, excerpt: { index: 1, startFrames: 0, endFrames: null } };
+  const record = (title: string, sheetStamp: number) =>
+    ({ description: first, cue: { tracks: [reread(track, { title })] }, sheetStamp }) as unknown as KnownFile;
+  const lapsed = [1, 2].map((stamp) => {
+    const { cue } = withHistory(record('New', stamp), record('Old', 1));
+    return hasLapsed('title', fingerprintsOf('title', [track]), cue!.tracks);
+  });
+  t.same(lapsed, [false, true]);
+});
+
+t.test("an edit outlasts another computer's reading of a file or cue track", async (t) => {
+  const track = { ...first, excerpt: { index: 1, startFrames: 0, endFrames: null } };
+  const correction = { title: 'Boats', replaced: { title: fingerprintsOfNinth('title', [first]) } };
+  const titlesIn = (files: FileDescription[]) =>
+    Array.from(libraryWith(files, { of: () => correction }).songs, ({ title }) => title);
+
+  t.same(titlesIn([reread(first, { title: 'New' })]), ['New']);
+  t.same(titlesIn([reread(first, { title: 'New' }), first]), ['Boats']);
+  t.same(titlesIn([reread(first, { title: 'New' }), deleted(first)]), ['Boats']);
+  t.same(titlesIn([first, track, reread(track, { title: 'New' })]), ['Boats']);
 });

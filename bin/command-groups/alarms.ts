@@ -1,7 +1,7 @@
 // The `alarm` commands.
 import type { Command } from 'commander';
 import { actionWithDevice } from './device-option.ts';
-import { allOptions, examples } from './shared.ts';
+import { allOptions, examples, PROFILE } from './shared.ts';
 
 const file = () => import('../commands/playback/alarm.ts');
 
@@ -15,7 +15,7 @@ export function declareAlarms(program: Command): void {
     alarm
       .command(name, { isDefault: name === 'list' })
       .description(description)
-      .option('--profile <name>', 'Person whose alarms to use')
+      .option('--profile <name>', PROFILE)
       .option('--json', 'Output as JSON')
       .addHelpText('after', examples(`alarm ${name} ${example}`.trim()));
   declare('list', 'List your alarms').action(async (options) => (await file()).list(all(options)));

@@ -31,12 +31,27 @@ const SHARED = [
   optionAt('likes', '--json'),
   optionAt('likes', '--profile'),
   optionAt('play', '--player'),
+  optionAt('control pause', '--on'),
+  optionAt('service status', '--user'),
   optionAt('user add', '--as'),
   optionAt('user add', '--password-stdin'),
+  optionAt('empty-trash', '--yes'),
+  optionAt('doctor', '--group'),
+  optionAt('doctor', '--interface'),
 ];
 
-const isAmong = (options: readonly Option[], { flags, description }: Option): boolean =>
-  options.some((option) => option.flags === flags && option.description === description);
+/** With fewer options of its own, a command's examples add little to its usage line, so they are left to --help. */
+const OPTIONS_FOR_EXAMPLES_MIN = 5;
+
+/** Descriptions of arguments that the usage line already gives away, as in `user remove <name>`. */
+const OBVIOUS = /^((Their|Current|New|Station|Playlist|Command) name|Playlist name or ID|\w+ name to search for)$/;
+
+/** "Output the folders as JSON" and the like tell a reader no more than the common description of --json. */
+const meaningOf = ({ description }: Option): string =>
+  description.replace(/^Output the \w+ as JSON$/, 'Output as JSON');
+
+const isAmong = (options: readonly Option[], option: Option): boolean =>
+  options.some((other) => other.flags === option.flags && meaningOf(other) === meaningOf(option));
 
 const rowsOf = (options: readonly Option[]): string =>
   options.map(({ flags, description }) => `| \`${flags}\` | ${description} |`).join('\n');
@@ -55,7 +70,8 @@ const INTRODUCTION = `# Command reference
 
 <!-- Generated from --help. To update this page, run: npm run docs:commands -->
 
-Most groups of commands, such as \`playlist\` or \`service\`, show their list or status if you name no subcommand.
+Most groups of commands, such as \`playlist\` or \`service\`, show their list or status if you name no subcommand. An argument
+that ends in \`...\` takes several words without quotes, as in \`spotify-peer like please hold\`. \`help COMMAND\` has more examples.
 
 ${index()}
 
@@ -84,14 +100,15 @@ ${rowsOf(SHARED)}
 | ${NO_PEER} | spotify-peer is not running or can't be reached |
 | ${NOT_FOUND} | The song, playlist, device or other item was not found |
 
-\`doctor\` uses codes from 10 upwards for the [problems it finds](doctor.md). Errors are printed to stderr as a single line, which is wrapped on a terminal.
+\`doctor\` uses codes from 10 upwards for the [problems it finds](doctor.md). Errors are printed to stderr as a single line, which is
+wrapped on a terminal.
 
 ## Environment variables
 
 | Variable | Effect |
 |---|---|
 | \`SPOTIFY_PEER_DATA\` | Sets the data folder, unless you pass \`--data\` |
-| \`SPOTIFY_PEER_NETWORK_KEY\` | Gives \`start\` the join code or passphrase of a private network, unless you pass \`--network-key\` |
+| \`SPOTIFY_PEER_NETWORK_KEY\` | Gives \`start\` the join code or passphrase of a private house, unless you pass \`--network-key\` |
 | \`SPOTIFY_PEER_ALLOW_SLEEP\` | \`1\` lets the computer [sleep while it serves music](platforms.md#staying-awake) |
 | \`NO_COLOR\` | Turns off colours when set to any non-empty value |
 | \`TERM\` | \`dumb\` turns off colours, the live progress bar and the full-screen view of \`monitor\` |
@@ -118,10 +135,13 @@ function helpOf(command: Command): string {
     optionTerm: command.createHelp().optionTerm,
     commandUsage: () => usage.replace(' [options]', ['', ...options].join(' ')),
     commandDescription: () => '',
+    visibleArguments: () => command.registeredArguments.filter(({ description }) => !OBVIOUS.test(description)),
     visibleOptions: () => own,
   });
   command.configureOutput({ writeOut: (text) => (help += text), getOutHasColors: () => false });
   command.outputHelp();
+
+  if (own.length < OPTIONS_FOR_EXAMPLES_MIN) help = help.replace(/\nExamples?:\n(?: {2}.*\n)+/, '');
   return help
     .replace(/^Usage: /, '')
     .replaceAll(`\n  ${plainProgram} `, '\n  spotify-peer ')
@@ -129,10 +149,14 @@ function helpOf(command: Command): string {
     .trimEnd();
 }
 
-/** A group such as `playlist` only gets its description, because its subcommands follow. */
+/** A group, a shortcut such as `pause`, and a command that takes nothing only get their descriptions. */
 function sectionOf(command: Command): string {
-  const heading = `${command.parent === root ? '##' : '###'} ${pathOf(command).trim()}\n\n${command.description()}.\n`;
-  return command.commands.length > 0 ? heading : `${heading}\n\`\`\`text\n${helpOf(command)}\n\`\`\`\n`;
+  const path = pathOf(command).trim();
+  const heading = `${command.parent === root ? '##' : '###'} ${path}\n\n${command.description()}.\n`;
+  if (command.commands.length > 0 || command.description().includes('(same as ')) return heading;
+
+  const help = helpOf(command);
+  return help === `spotify-peer ${path}` ? heading : `${heading}\n\`\`\`text\n${help}\n\`\`\`\n`;
 }
 
 t.test('the command reference matches --help (npm run docs:commands updates it)', async (t) => {

@@ -43,6 +43,7 @@ export function withoutOwnNumber<T extends Row>(disc: readonly T[]): T[] {
   return [...groupBy(disc, trackOf)].flatMap(([track, songs]) => (track === 0 || songs.length > 1 ? songs : []));
 }
 
+/** File names order a disc if more than half of its songs lack a track number or share one. */
 export function orderingOf(disc: readonly Row[]): OrderedDisc<Row>['orderedBy'] {
   const unordered = withoutOwnNumber(disc).length;
   if (unordered === 0) return 'tracks';

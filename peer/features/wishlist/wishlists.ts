@@ -61,6 +61,7 @@ export async function missingItems(people: People, profile: Profile): Promise<Ca
   return missing;
 }
 
+/** Deleted music only returns to the wishlist if a playlist listed it while it was missing. */
 export async function readMissingMusic(
   people: People,
   profile: Profile,

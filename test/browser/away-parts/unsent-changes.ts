@@ -18,5 +18,5 @@ export async function makeChanges(phone: Phone): Promise<void> {
 export const unsentOn = (phone: Phone): Promise<string[]> =>
   phone.page.evaluate(`Object.keys(localStorage)
     .filter((key) => key.startsWith('unsent'))
-    .map((key) => JSON.parse(localStorage[key]).kind)
+    .map((key) => (key.startsWith('unsent-places/') ? 'place' : JSON.parse(localStorage[key]).kind))
     .sort()`);

@@ -10,6 +10,9 @@ import { QrCode } from '../../components/forms/qr-code.tsx';
 import './setup.css';
 import { addDevices as words, invitations } from '../../locales/later-texts.ts';
 
+/** The section is near the end of the page, where the player would cover part of the code. */
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
 function AddPhone(): VNode | null {
   const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
   if (addresses === undefined && error === undefined) return null;
@@ -17,7 +20,7 @@ function AddPhone(): VNode | null {
   if (url === undefined || status.value?.network.away)
     return <p class="soft">{words.noAddress(status.value?.peer.name ?? location.hostname)}</p>;
   return (
-    <div class="add-phone">
+    <div class="add-phone" ref={reveal}>
       <QrCode text={url} label={words.qrCode} />
       <div>
         {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}

@@ -110,7 +110,7 @@ appTest("the house page names a folder that another computer can't read", async 
   await attic.peer.core.folders.rescan();
   const warning = `attic can’t read a music folder (${basename(attic.music)}).`;
   await page.getByText(warning).waitFor();
-  await page.getByText('choose “Restore as files”').waitFor();
+  await page.getByText('restore it from its copies').waitFor();
   t.equal(await page.getByText('There’s no readable original').count(), 0);
   await page.goto(`${hall.peer.httpUrl}/house/this-computer`);
   await page.getByRole('button', { name: 'Restore as files' }).waitFor();

@@ -113,7 +113,7 @@ export const attention = {
     `${name} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(folders)}.`,
   lostSongs: (name: string, songs: number): string => `${songsAre(songs)} missing from ${name}.`,
   lostSongsMore: 'Restore the music, or move it to the trash if you deleted it.',
-  ifGone: 'If the music is gone for good, choose “Restore as files” on a computer’s page.',
+  ifGone: 'If the music is gone for good, restore it from its copies on a computer’s page.',
   checkFolders: 'Check folders',
   damaged: (name: string): string => `${name} has damaged or unreadable music files.`,
   repair: 'Repair files',

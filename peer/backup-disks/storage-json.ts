@@ -27,18 +27,26 @@ export function shownDiskJson({ shown, connected, reports }: BackupDisks): Parti
   return { ...place, usedBytes, songsHere: songs, songsElsewhere: songsLeft, bytesElsewhere: bytesLeft };
 }
 
+const isOnDrive = (folder: string, drive: string): boolean => join(folder, sep).startsWith(join(drive, sep));
+
 /** Leaves out the drives that are absent, don't answer or can't be written to. */
 export async function describeDrives(
   paths: readonly string[],
   connected: readonly ConnectedDisk[],
+  musicFolders: readonly string[],
 ): Promise<DriveJson[]> {
+  // One drive may be mounted inside another.
+  const innermostFirst = paths.toSorted((a, b) => b.length - a.length);
+  const withMusic = musicFolders.map((folder) => innermostFirst.find((path) => isOnDrive(folder, path)));
+
   const describe = async (path: string): Promise<DriveJson[]> => {
     const stats = await stat(path);
     const { bavail, blocks, bsize } = await statfs(path);
     if (!stats.isDirectory() || blocks === 0) return [];
-    const isInUse = connected.some(({ root }) => root.startsWith(join(path, sep)));
+    const isInUse = connected.some(({ root }) => isOnDrive(root, path));
     await access(path, constants.W_OK);
-    return [{ path, name: diskNameOf(path, []), freeBytes: bavail * bsize, totalBytes: blocks * bsize, isInUse }];
+    const space = { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
+    return [{ path, name: diskNameOf(path, []), ...space, isInUse, hasMusic: withMusic.includes(path) }];
   };
   const drives = paths.map((path) =>
     unlessStalled(

@@ -42,6 +42,7 @@ export interface StorageSettingsOptions {
   readonly name: () => string;
   readonly location: CacheLocation;
   readonly listDrives: ListDrives;
+  readonly musicFolders: () => Promise<readonly string[]>;
   readonly settings: Pick<Settings, 'changeStart' | 'copies' | 'identity' | 'saveCopies'>;
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
   readonly tasks: Tasks;
@@ -201,8 +202,8 @@ export class StorageSettings {
   }
 
   async drives(): Promise<DriveJson[]> {
-    const { listDrives, current } = this.#options;
-    return describeDrives(await listDrives(), (await current.session()).backupDisks.connected);
+    const { listDrives, current, musicFolders } = this.#options;
+    return describeDrives(await listDrives(), (await current.session()).backupDisks.connected, await musicFolders());
   }
 
   /** @throws PeerError BAD_USAGE, DATA_FOLDER_UNUSABLE, EXISTS, NOT_FOUND */

@@ -44,7 +44,17 @@ t.test('a read-only drive is not offered', async (t) => {
   const readOnly = await temporaryFolder(t);
   t.teardown(failWith('EROFS', readOnly, ['access']).resume);
   t.strictSame(
-    (await describeDrives([writable, readOnly], [])).map(({ path }) => path),
+    (await describeDrives([writable, readOnly], [], [])).map(({ path }) => path),
     [writable],
+  );
+});
+
+t.test('only the drive that a music folder is on is said to have music', async (t) => {
+  const top = t.testdir({ media: { usb: {} }, music: {}, 'music 2': {} });
+  const drives = ['media', 'media/usb', 'music', 'music 2'].map((name) => join(top, name));
+  const described = await describeDrives(drives, [], [join(top, 'media/usb/Albums'), join(top, 'music')]);
+  t.strictSame(
+    described.map(({ hasMusic }) => hasMusic),
+    [false, true, true, false],
   );
 });

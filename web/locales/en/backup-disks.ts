@@ -11,6 +11,7 @@ export const backupDisks = {
     `Choose a disk on ${computer}. The files that are already on it are left alone.`,
   noDrives: (computer: string): string => `Connect a disk to ${computer}, and it will appear here.`,
   free: (free: string, total: string): string => `${free} free of ${total}`,
+  hasMusic: 'Your music is on this disk, so a backup here would fail with it.',
   inUse: 'Already a backup disk',
   path: 'Or enter a folder’s path',
   withData: 'Include playlists, likes and history',

@@ -10,6 +10,7 @@ export const backupDisks: Texts['backupDisks'] = {
   choose: (computer) => `Elige un disco de ${computer}. Los archivos que ya contiene no se modifican.`,
   noDrives: (computer) => `Conecta un disco a ${computer} y aparecerá aquí.`,
   free: (free, total) => `${free} libres de ${total}`,
+  hasMusic: 'Tu música está en este disco, así que un respaldo aquí se perdería con ella.',
   inUse: 'Ya es un disco de respaldo',
   path: 'O escribe la ruta de una carpeta',
   withData: 'Incluir listas, me gusta e historial',

@@ -64,7 +64,7 @@ function AddDiskSheet(): VNode {
     <Sheet title={words.add} onClose={closeSheet}>
       <form class="setting-form" onSubmit={submit}>
         <p class="soft">{(drives.value?.length === 0 ? words.noDrives : words.choose)(computerName())}</p>
-        {drives.value?.map(({ path, name, freeBytes, totalBytes, isInUse }) => (
+        {drives.value?.map(({ path, name, freeBytes, totalBytes, isInUse, hasMusic }) => (
           <label key={path} class="line">
             <input type="radio" name="drive" checked={path === folder} onChange={() => (chosen.value = path)} />
             <span class="setting-text">
@@ -72,6 +72,7 @@ function AddDiskSheet(): VNode {
               <span class="small soft">
                 {words.free(size(freeBytes), size(totalBytes))} {isInUse && `· ${words.inUse}`}
               </span>
+              {hasMusic && <span class="small">{words.hasMusic}</span>}
             </span>
           </label>
         ))}

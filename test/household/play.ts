@@ -1,10 +1,10 @@
 // Plays a story in a real house, and checks the rules after every step.
 import type { Millis } from '../../lib/time.ts';
 import { SOON_MS } from '../lab/until.ts';
-import type { Action } from './action.ts';
+import type { Action, World } from './action.ts';
 import { ACTIONS } from './actions.ts';
 import { canFollow } from './backups/actions/sharing.ts';
-import { checkAfterStep } from './checks.ts';
+import { checkAfterStep, stuck } from './checks.ts';
 import { House } from './house.ts';
 import { Model } from './model.ts';
 import { checkPeople } from './people/checks.ts';
@@ -23,6 +23,16 @@ export interface PlayOptions {
   readonly patienceMs?: Millis;
   /** Receives each step as it starts, and the peers' logs. */
   readonly log?: (line: string) => void;
+  /** Whether every step must happen. Otherwise one that needs copies is left out if they have been slow. */
+  readonly isScripted?: boolean;
+}
+
+function untilPossible({ house, model }: World, { action }: Step): Promise<void> {
+  return house.time.until(async () => {
+    await house.time.pause();
+    model.holdings = house.holdings();
+    return (ACTIONS[action] as Action).choices(model).length > 0 ? [] : stuck(`${action} never becomes possible.`);
+  });
 }
 
 export async function play(story: readonly Step[], options: PlayOptions = {}): Promise<Outcome> {
@@ -32,6 +42,7 @@ export async function play(story: readonly Step[], options: PlayOptions = {}): P
   const told: { index: number; text: string }[] = [];
   try {
     for (const [index, step] of story.entries()) {
+      if (options.isScripted) await untilPossible(world, step);
       const action = ACTIONS[step.action] as Action;
       const choice = choose(action.choices(world.model), step.taste);
       if (!choice || !canFollow(model, step.action)) continue;

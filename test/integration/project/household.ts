@@ -99,7 +99,10 @@ for (const [claim, actions] of [
   ],
 ] as const) {
   t.test(claim, async (t) => {
-    const outcome = await play(actions.map((action) => ({ action, taste: 1, isHurried: false })));
+    const outcome = await play(
+      actions.map((action) => ({ action, taste: 1, isHurried: false })),
+      { isScripted: true },
+    );
     t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
     t.equal(outcome.told.length, actions.length);
   });

@@ -23,5 +23,9 @@ export function restartWithAllocatorSettings(program: Program = process): void {
   const needsDescriptor = channel !== undefined || argv.some((argument) => DESCRIPTOR_PATH.test(argument));
   if (platform !== 'linux' || !argv.includes('start') || hasSettings || needsDescriptor) return;
 
-  program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });
+  try {
+    program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });
+  } catch {
+    // The kernel can't run Node itself if an emulator does. The program works without the settings.
+  }
 }

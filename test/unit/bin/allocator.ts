@@ -37,3 +37,10 @@ t.test('it is not run again if that would gain nothing, lose its parent or its j
   ];
   for (const changes of cases) t.equal(restartOf(changes), undefined, JSON.stringify(changes));
 });
+
+t.test('the command goes on if it cannot be run again', async (t) => {
+  const execve = (): never => {
+    throw new Error('ENOEXEC');
+  };
+  t.doesNotThrow(() => restartOf({ execve }));
+});

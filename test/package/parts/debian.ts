@@ -37,7 +37,8 @@ export function fetchKernel(root: string, name = 'linux-image-cloud-amd64'): voi
   unpack(root, root);
 }
 
-/** Unpacks Debian's arm64 Node and everything it depends on, including the C library, into `root`. */
+/** Unpacks Debian's arm64 Node and everything it depends on, including the C library, into `root`. The official Node also
+ *  needs libatomic. */
 export function fetchArm64System(root: string): void {
   const { mirror } = debianMirror();
   const state = `${root}-apt`;
@@ -54,6 +55,14 @@ export function fetchArm64System(root: string): void {
     'APT::Architectures=arm64',
   ].flatMap((option) => ['-o', option]);
   apt('apt-get', [...options, 'update']);
-  apt('apt-get', [...options, 'install', '--yes', '--download-only', '--no-install-recommends', 'nodejs']);
+  apt('apt-get', [
+    ...options,
+    'install',
+    '--yes',
+    '--download-only',
+    '--no-install-recommends',
+    'nodejs',
+    'libatomic1',
+  ]);
   unpack(join(state, 'archives'), root);
 }

@@ -28,7 +28,8 @@ const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
     const system = join(scratch, 'system');
     fetchArm64System(system);
     symlinkSync('usr/lib', join(system, 'lib'));
-    buildDownload(scratch, 'linux-arm64');
+    const runtime = process.env['SPOTIFY_PEER_ARM64_NODE'];
+    buildDownload(scratch, 'linux-arm64', runtime ? { options: ['--fast', '--runtime', runtime] } : {});
   },
   boot(scratch) {
     requireTools({ 'qemu-system-x86_64': 'qemu-system-x86', cpio: 'cpio', systemctl: 'systemd' });

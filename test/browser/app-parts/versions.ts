@@ -53,7 +53,7 @@ appTest('the parts of a book in one folder are told apart, merged and split', as
   await part(2).getByRole('button', { name: 'Merge' }).click();
 
   await openSheet(2);
-  await part(1).waitFor();
+  await part(1).getByRole('button', { name: 'Split' }).waitFor();
   await page.getByRole('textbox', { name: 'Name of the version' }).fill('Second');
   await part(2).getByRole('button', { name: 'Split' }).click();
   await page.locator('.by', { hasText: '3 songs' }).waitFor();

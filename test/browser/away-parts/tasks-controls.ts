@@ -8,6 +8,8 @@ export type Outcome =
   | { readonly kind: 'queues'; readonly songs: readonly string[] }
   /** The song that the control names plays. */
   | { readonly kind: 'song' }
+  /** These songs play in any order, and Shuffle stays as it was. */
+  | { readonly kind: 'playsAll'; readonly songs: readonly string[] }
   /** The paused song continues. */
   | { readonly kind: 'resumes' }
   /** The app chooses the songs. Away from home, it takes all downloads. */
@@ -72,7 +74,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
   '/liked': [...playAndShuffle(LIKED), song('Blue Plates')],
   '/artists/:id': [...playAndShuffle(ALBUM), song('Seven Spoons'), { at: ACTIONS, name: 'Radio', outcome: RADIO }],
   '/genres/:id': [
-    { at: ACTIONS, name: 'Play', outcome: { kind: 'shuffles', songs: ALBUM } },
+    { at: ACTIONS, name: 'Play', outcome: { kind: 'playsAll', songs: ALBUM } },
     { at: ACTIONS, name: 'Radio', outcome: RADIO },
   ],
   '/decades/:id': [{ at: ACTIONS, name: 'Play', outcome: ANY }],

@@ -59,6 +59,8 @@ async function check({ screen, isAway }: Scene, outcome: Outcome, title: string)
       return screen.hears(title);
     case 'plays':
       return playsQueue(screen, (queue) => isDeepStrictEqual(queue, outcome.songs));
+    case 'playsAll':
+      return playsQueue(screen, (queue) => haveSameSongs(queue, outcome.songs));
     case 'shuffles':
       await playsQueue(screen, (queue) => isDeepStrictEqual(queue.toSorted(), outcome.songs.toSorted()));
       return screen.sees('main .player-controls [aria-pressed=true]', 'Shuffle');

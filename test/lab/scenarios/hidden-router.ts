@@ -14,8 +14,8 @@ import { until } from '../until.ts';
 
 const HIDE_ARP = `
 const fs = require('node:fs');
-const read = fs.readFileSync;
-fs.readFileSync = (path, ...rest) => (path === '/proc/net/arp' ? '' : read(path, ...rest));
+const open = fs.openSync;
+fs.openSync = (path, ...rest) => open(path === '/proc/net/arp' ? '/dev/null' : path, ...rest);
 require('node:module').syncBuiltinESMExports();`;
 
 const UPNP_ROUTER = String.raw`

@@ -37,7 +37,7 @@ const WALK = [
   ['/liked', 'Kettle', linkTo('/liked')],
   ['/playlists/', 'Kettle', TAB.library, `${linkTo('/playlists/')} >> text=Trip`],
   ['/downloads', 'Trip', `main a[href="/downloads"]`],
-  ['/settings', 'English', '.top .push button', `role=menuitem[name="${common.settingsPage}"]`],
+  ['/settings', 'English', '.top .push button:visible >> nth=-1', `role=menuitem[name="${common.settingsPage}"]`],
 ] as const;
 
 t.setTimeout(3 * TEST_MS);

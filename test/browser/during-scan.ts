@@ -25,7 +25,7 @@ async function houseWithScan(t: Test) {
   // The oldest files are scanned last. Unlike the other waiting albums, this one has audio that a browser can play.
   await addAlbums(folders, [SALT]);
   await rename(join(folders.music, 'album 0'), join(folders.music, SALT.name));
-  await fillForSlowScan(folders.music);
+  await fillForSlowScan(folders.music, 600);
 
   const background = holdScan();
   await busyPeer(t, folders, { name: 'attic', background });

@@ -213,8 +213,9 @@ export class Speaker<Track> {
     if (place && !output.isLoading) return { seconds: place.seconds };
 
     // mpv has no position once it has begun to decode the next song. A small correction must not bring this one back.
-    const targets = [this.#timing.targetOf(playing) ?? 0, this.#timing.secondsOf(queue)];
-    if (Math.min(...targets) > Math.max(CUT_OFF_SECONDS, playing.song.durationMs / 1_000 - CUT_OFF_SECONDS)) return {};
+    const { durationMs } = playing.song;
+    const targets = [this.#timing.targetOf(playing) ?? -Infinity, this.#timing.secondsOf(queue)];
+    if (durationMs > 0 && Math.min(...targets) > durationMs / 1_000 - CUT_OFF_SECONDS) return {};
 
     // The output has just begun this song, and the queue may have gone to the person's place in it.
     const isRedirected = isAheadOfQueue(playing) && queue.positionMs >= START_MS;

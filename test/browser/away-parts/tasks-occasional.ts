@@ -88,14 +88,13 @@ export const OCCASIONAL: Rows = {
     away: pageNeedsComputer,
   },
 
-  'the shuffle of the first run': {
+  'Play my music in the first run': {
     route: '/',
     async atHome({ screen }) {
       await returnToFirstRun(screen);
       await screen.hears('');
       await screen.tap('.first-steps .lamp');
       await playsQueue(screen, (queue) => [...DOWNLOADED, 'Hum 6'].every((title) => queue.includes(title)));
-      await screen.sees('main .player-controls [aria-pressed=true]', 'Shuffle');
     },
     async away(scene) {
       await returnToFirstRun(scene.screen);

@@ -30,7 +30,7 @@ export interface Series {
   readonly part: string;
 }
 
-/** What a tag was once taken to say, although its bytes were the same as now (storage/library/replaced-tags.ts). */
+/** A different reading of a tag whose bytes haven't changed (storage/library/replaced-tags.ts). */
 export interface Reading {
   /** The name of a field of `Tags`. */
   readonly tag: string;

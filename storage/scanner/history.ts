@@ -1,4 +1,4 @@
-// What a file inherits from its earlier record: the time when it was added, its former albums and artists, whose ids apps
+// A file's history, which it inherits from its earlier record: its date added, its former albums and artists, whose ids apps
 // store, and the other readings of its tags, which edits depend on.
 import type { FileDescription } from '../../lib/music/song.ts';
 import { withReadingsOf, withUnchangedReadings } from '../library/replaced-tags.ts';

@@ -1,6 +1,6 @@
 // Measures a large library's time to first search, requests and memory, beside MPD.
 // Prints a Markdown table with a column for each size. MPD's rows need Debian's `mpd` package.
-//   node build/bench/scale.js [SONGS...]     default: 20000 200000
+//   node bench/scale.ts [SONGS...]     default: 20000 200000
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ const CHANGES = 5;
 const given = process.argv.slice(2).map((text) => Number(text.replaceAll(/[,_]/g, '')));
 const sizes = given.length > 0 ? given : [20_000, 200_000];
 if (!sizes.every((songs) => Number.isInteger(songs) && songs >= SONGS_MIN)) {
-  console.error(`usage: node build/bench/scale.js [SONGS...], each a whole number of at least ${SONGS_MIN}`);
+  console.error(`usage: node bench/scale.ts [SONGS...], each a whole number of at least ${SONGS_MIN}`);
   process.exit(2);
 }
 

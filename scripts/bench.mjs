@@ -53,7 +53,7 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 let failed = false;
 for (const path of chosen) {
   console.log(`\n## ${basename(path)}`);
-  const { status } = spawnSync(process.execPath, [`build/bench/${path}.js`, ...args], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [`bench/${path}.ts`, ...args], { stdio: 'inherit' });
   failed ||= status !== 0;
 }
 process.exit(failed ? 1 : 0);

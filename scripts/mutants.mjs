@@ -5,9 +5,9 @@
 //   --explain                                           the smallest scenario of each, and the end of its trace
 // A mutation that no longer fits the code, or that gets away, fails.
 import { parseArgs } from 'node:util';
-import { describeHunt, huntAll } from '../build/test/sim/hunt.js';
-import { MUTATIONS } from '../build/test/sim/mutations.js';
-import { FAULTS } from '../build/test/sim/mutations/faults.js';
+import { describeHunt, huntAll } from '../test/sim/hunt.ts';
+import { MUTATIONS } from '../test/sim/mutations.ts';
+import { FAULTS } from '../test/sim/mutations/faults.ts';
 import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';
 
 function asked() {

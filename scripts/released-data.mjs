@@ -9,11 +9,11 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { placeholder } from '../build/peer/library/placeholder.js';
-import { opus } from '../build/test/fixtures/audio.js';
-import { Browser } from '../build/test/fixtures/clients/browser.js';
-import { release as edition } from '../build/test/fixtures/lookup/releases.js';
-import { lookupServices } from '../build/test/fixtures/lookup/services.js';
+import { placeholder } from '../peer/library/placeholder.ts';
+import { opus } from '../test/fixtures/audio.ts';
+import { Browser } from '../test/fixtures/clients/browser.ts';
+import { release as edition } from '../test/fixtures/lookup/releases.ts';
+import { lookupServices } from '../test/fixtures/lookup/services.ts';
 import {
   EIGHTH,
   FIFTH,
@@ -26,8 +26,8 @@ import {
   SIXTH,
   startProgram,
   THIRD,
-} from '../build/test/fixtures/released.js';
-import { scrobbleServer, SECRETS } from '../build/test/fixtures/internet/scrobble-server.js';
+} from '../test/fixtures/released.ts';
+import { scrobbleServer, SECRETS } from '../test/fixtures/internet/scrobble-server.ts';
 
 const [release, inside] = process.argv.slice(2);
 if (!RELEASES.includes(release)) {

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
-import { findChromium } from '../build/test/fixtures/chromium.js';
+import { findChromium } from '../test/fixtures/chromium.ts';
 import { takeDemoPictures } from './screenshots/demo.mjs';
 import { takeLaptopPictures } from './screenshots/laptop.mjs';
 import { FONT } from './screenshots/pictures.mjs';

@@ -36,7 +36,7 @@ function asked() {
 const { seed, seeds, family, replay, trace, exhaustive } = asked();
 if (exhaustive) {
   // a million states are some gigabytes
-  const { status } = spawnSync(process.execPath, ['--max-old-space-size=6144', 'build/test/sim/every-schedule.js', ...(family ? [family] : [])], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, ['--max-old-space-size=6144', 'test/sim/every-schedule.ts', ...(family ? [family] : [])], { stdio: 'inherit' });
   process.exit(status ?? 1);
 }
 const startedAt = performance.now();
@@ -52,7 +52,7 @@ function summary() {
 let ended = 0;
 let told = startedAt;
 const workers = progress.map((_, i) => {
-  const worker = fork('build/test/sim/worker.js');
+  const worker = fork('test/sim/worker.ts');
   // by turns, so that no worker has all of a slow family
   worker.send({ first: seed + i, count: Math.ceil((seeds - i) / stride), stride, family, replay, trace: trace && i === 0 });
   worker.on('message', (report) => {

@@ -14,8 +14,7 @@ Suites: ${SUITES.map(({ name }) => name).join(', ')}`;
 const STATIC_CHECKS = [
   ['node_modules/oxlint/bin/oxlint', '--quiet'],
   ['node_modules/oxfmt/bin/oxfmt', '--check', '--ignore-path=.gitignore', '--ignore-path=.oxfmtignore'],
-  // It keeps its own record of changed files, because the build skips the type check.
-  [TSC, '-p', '.', '--noEmit', '--tsBuildInfoFile', 'build/.tsbuildinfo-types'],
+  [TSC, '-p', '.'],
   [TSC, '-p', 'web'],
   [TSC, '-p', 'scripts'],
   ['scripts/layers.mjs'],

@@ -34,7 +34,7 @@ Description: peer-to-peer music library for a home network
  */
 export async function buildDeb(arch, folder, { scratch, out, isFast }) {
   /** @type {{ templateUnit: () => string }} */
-  const { templateUnit } = await import(pathToFileURL(resolve('build/bin/service/systemd-unit.js')).href);
+  const { templateUnit } = await import(pathToFileURL(resolve('bin/service/systemd-unit.ts')).href);
   const root = join(scratch, 'deb');
   /** @param {string} path */
   const place = (path) => {

@@ -10,8 +10,8 @@ import { existsSync } from 'node:fs';
  * @property {() => string[]} [findMissing] lists what the step needs and this computer lacks
  */
 
-export const HOUSEHOLD = 'build/test/household/main.js';
-export const MACHINES = 'build/test/package/release/machines/main.js';
+export const HOUSEHOLD = 'test/household/main.ts';
+export const MACHINES = 'test/package/release/machines/main.ts';
 
 export const canRunMachines = process.arch === 'x64' && process.getuid?.() === 0 && existsSync('/etc/debian_version');
 

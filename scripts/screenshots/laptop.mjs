@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEMO_SONGS } from '../../build/bin/demo/albums.js';
-import { writeMusic } from '../../build/bin/demo/write-music.js';
+import { DEMO_SONGS } from '../../bin/demo/albums.ts';
+import { writeMusic } from '../../bin/demo/write-music.ts';
 import { captureAround, openPage, savePicture, sideBySide } from './pictures.mjs';
 import { PROGRAM, startProgram } from './program.mjs';
 

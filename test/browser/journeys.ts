@@ -1,4 +1,4 @@
-// Walks the everyday journeys in real Firefox and WebKit. `node build/test/browser/journeys.js webkit` uses only one.
+// Walks the everyday journeys in real Firefox and WebKit. `node test/browser/journeys.ts webkit` uses only one.
 import { installed, skip as noLab } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
 import { TEST_MS } from '../lab/patience.ts';

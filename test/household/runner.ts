@@ -32,7 +32,7 @@ export async function runSeeds(seeds: readonly number[], options: RunOptions): P
   const work = async (): Promise<void> => {
     let worker: ChildProcess | undefined;
     for (let seed = waiting.shift(); seed !== undefined; seed = waiting.shift()) {
-      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.js'), { execArgv: NODE_OPTIONS });
+      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.ts'), { execArgv: NODE_OPTIONS });
       if (!onReport(seed, await ask(worker, { ...order, seed }))) waiting.length = 0;
     }
     if (worker?.connected) worker.disconnect();

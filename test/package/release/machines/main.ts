@@ -1,5 +1,5 @@
 // USB disks, Samba, power cuts and systemd, with an ordinary user's service in a virtual machine.
-// Usage, as root after a build: node build/test/package/release/machines/main.js [GROUP...]
+// Usage, as root after a build: node test/package/release/machines/main.ts [GROUP...]
 // Needs Debian on x64, installs its tools with apt, and keeps 1.3 GB in /var/cache/spotify-peer-guest.
 // Doesn't cover NFS, the kernel's ntfs3 driver, desktop automounting, or drives that lose their own write cache.
 import './prepare.ts'; // First, because it needs the network.

@@ -10,7 +10,6 @@ import { agree, meet } from '../test/lab/network.ts';
 import { type Site, Sites } from '../test/lab/sites.ts';
 
 const SONGS_EACH = 5;
-const MEET_MS = 60_000;
 /** The shared clock takes three minutes to reach its slowest pace. Audio analysis is over by then, too. */
 const SETTLE_MS = 200_000;
 /** WireGuard renews its keys every two minutes, so the default covers that twice. */
@@ -28,11 +27,11 @@ async function measure(homeComputers: number): Promise<string> {
     const [home, hotel] = sites.sites as [Site, Site];
     const { length: files } = generate(home.hosts, { each: SONGS_EACH, soundBytes: 2_000 });
     const atHome = await Promise.all(home.hosts.map((host) => startPrivatePeer(host)));
-    await holdersAmong(atHome, MEET_MS);
+    await holdersAmong(atHome);
     const args = home.hosts.flatMap((host) => ['--join', sites.tunnelAddress(host)]);
     const peers = [...atHome, await startPrivatePeer(hotel.hosts[0] as Host, { args })];
-    await meet(peers, MEET_MS);
-    await agree(peers, files, MEET_MS);
+    await meet(peers);
+    await agree(peers, files);
     await sleep(SETTLE_MS);
 
     const before = await sites.traffic(hotel);

@@ -8,7 +8,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Millis } from '../lib/time.ts';
 import { Lab } from '../test/lab/lab.ts';
-import { PATIENCE_MS } from '../test/lab/patience.ts';
 import { command, type Peer, search, startPeer } from '../test/lab/peers.ts';
 import type { Running } from '../test/lab/running.ts';
 import { until } from '../test/lab/until.ts';
@@ -102,7 +101,6 @@ async function startHouse(): Promise<Peer[]> {
   for (const peer of peers)
     await until(
       'the songs are known',
-      PATIENCE_MS,
       () => search(peer),
       (songs) => songs.length === SONGS,
     );
@@ -125,7 +123,6 @@ async function startBaseline(): Promise<Running[]> {
   for (const running of syncthings)
     await until(
       'Syncthing connects',
-      PATIENCE_MS,
       () => connectionsOf(running),
       (count) => count >= COMPUTERS - 1,
     );
@@ -137,7 +134,7 @@ const paceChangesOf = (peer: Peer): string[] =>
 
 function untilResting(peers: readonly Peer[]): Promise<unknown> {
   const latest = (): string[] => peers.map((peer) => paceChangesOf(peer).at(-1) ?? '');
-  return until('the house rests', REST_TIMEOUT_MS, latest, (lines) => lines.every((line) => line.includes('resting')));
+  return until('the house rests', latest, (lines) => lines.every((line) => line.includes('resting')), REST_TIMEOUT_MS);
 }
 
 function judged(figure: number, goal: number, unit = ''): string {
@@ -162,7 +159,7 @@ async function compare(): Promise<void> {
   await pause(SETTLE_MS);
   await untilResting(peers);
   const watcher = peers[0]!.host.spawn('python3', ['-c', WATCH_OPENS, backupDisk], { name: 'opens' });
-  await watcher.line((line) => line === 'ready', { what: 'watch', timeoutMs: PATIENCE_MS });
+  await watcher.line((line) => line === 'ready', { what: 'watch' });
 
   const changeCount = peers.flatMap(paceChangesOf).length;
   const processes = peers.map((peer) => peer.process);

@@ -7,7 +7,6 @@ import { examine } from '../test/lab/doctor.ts';
 import { type Host, Lab } from '../test/lab/lab.ts';
 import { generate, musicFolder, wav } from '../test/lab/music.ts';
 import { agree, killAll, meet, startAll } from '../test/lab/network.ts';
-import { PATIENCE_MS } from '../test/lab/patience.ts';
 import { apiOf, type Peer, search, startPeer } from '../test/lab/peers.ts';
 import { until } from '../test/lab/until.ts';
 import { sameDigest } from '../test/lab/views.ts';
@@ -35,7 +34,7 @@ async function becomeOneLibrary(round: number): Promise<void> {
   const measure = async (name: Parameters<typeof goals.time>[0], args: readonly string[] = []): Promise<void> => {
     const argsOf = ({ number }: Host): readonly string[] => (number === 1 ? [] : args);
     const peers = await startAll(lab.hosts, `${name} ${round}`, { argsOf });
-    await goals.time(name, () => meet(peers, PATIENCE_MS).then(() => agree(peers, songs, PATIENCE_MS)));
+    await goals.time(name, () => meet(peers).then(() => agree(peers, songs)));
     await killAll(peers);
     await lab.heal();
   };
@@ -51,7 +50,7 @@ function hasTwoCopies(peers: readonly Peer[]): Promise<unknown> {
   const isOnline = (provider: string): boolean => peers.some(({ id }) => id === provider);
   const safeSongs = async (): Promise<number> =>
     (await search(peers[0] as Peer)).filter(({ providers }) => providers.filter(isOnline).length >= 2).length;
-  return until('every song has two copies', PATIENCE_MS, safeSongs, (count) => count >= songs);
+  return until('every song has two copies', safeSongs, (count) => count >= songs);
 }
 
 async function react(round: number): Promise<void> {
@@ -61,7 +60,7 @@ async function react(round: number): Promise<void> {
   const [victim, ...others] = peers as [Peer, Peer, ...Peer[]];
   const [witness] = others;
   const apis = await Promise.all(peers.map(apiOf));
-  await meet(peers, PATIENCE_MS);
+  await meet(peers);
   await hasTwoCopies(peers);
 
   await goals.time('doctor examines a healthy network', () => examine(witness));
@@ -70,7 +69,6 @@ async function react(round: number): Promise<void> {
   const finds = (count: number): Promise<unknown> =>
     until(
       'the search follows the folder',
-      PATIENCE_MS,
       () => search(witness, ['Brandnew']),
       ({ length }) => length === count,
     );
@@ -79,10 +77,10 @@ async function react(round: number): Promise<void> {
   rmSync(file);
 
   await lab.cable(victim.host, 'down');
-  await goals.time('an unplugged computer is missed', () => meet(others, PATIENCE_MS));
+  await goals.time('an unplugged computer is missed', () => meet(others));
   for (const api of apis) await api.post('/api/playlists', { profile: 'ana', name: api.host.name });
   await lab.cable(victim.host, 'up');
-  await goals.time('the same data after it is plugged in again', () => sameDigest(apis, PATIENCE_MS));
+  await goals.time('the same data after it is plugged in again', () => sameDigest(apis));
 
   await victim.process.kill('SIGKILL');
   await goals.time('every song has two copies after a computer is lost', () => hasTwoCopies(others));

@@ -6,7 +6,7 @@ import { Api } from '../../test/lab/api.ts';
 import type { Host, Lab } from '../../test/lab/lab.ts';
 import { meet } from '../../test/lab/network.ts';
 import { type Peer, startPeer } from '../../test/lab/peers.ts';
-import { PATIENCE_MS, type Record, soon, surely } from './fail-over.ts';
+import { type Record, soon, surely } from './fail-over.ts';
 
 /** Who was started again has its streams to the others after that. */
 const SETTLE_MS = 1_500;
@@ -37,7 +37,7 @@ export class FiveOfUs {
   static async start(lab: Lab, { ready }: { readonly ready: boolean }): Promise<FiveOfUs> {
     const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
     const five = new FiveOfUs(lab, apis, await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] }))));
-    await meet(five.#peers, PATIENCE_MS);
+    await meet(five.#peers);
     if (ready) await pause(READY_MS);
     return five;
   }

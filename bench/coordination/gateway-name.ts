@@ -8,7 +8,6 @@ import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
 import { holdersAmong } from '../../test/lab/homes.ts';
 import { type Host, Lab } from '../../test/lab/lab.ts';
 import { meet } from '../../test/lab/network.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { type Peer, startPeer, status } from '../../test/lab/peers.ts';
 import { until } from '../../test/lab/until.ts';
 import { Goals } from '../goals.ts';
@@ -36,7 +35,7 @@ try {
     const alone = await start(hosts[0]);
     const holders = async (): Promise<unknown[]> => Object.values((await status(alone)).roles);
     await goals.time('a computer alone holds every role', () =>
-      until('it holds every role', PATIENCE_MS, holders, (ids) => ids.every((id) => id === alone.id)),
+      until('it holds every role', holders, (ids) => ids.every((id) => id === alone.id)),
     );
     await goals.time('a computer alone stops', () => alone.process.kill('SIGTERM'));
   }
@@ -46,9 +45,9 @@ try {
   const peers = await Promise.all(hosts.map(start));
   for (let round = 0; round < ROUNDS; round++) {
     for (const way of ['a stop', 'a kill', 'an unplugged cable'] as const) {
-      await meet(peers, PATIENCE_MS);
+      await meet(peers);
       await sleep(SETTLE_MS);
-      const { gateway } = await holdersAmong(peers, PATIENCE_MS);
+      const { gateway } = await holdersAmong(peers);
       const { host } = gateway;
       const lostAt = Date.now();
       if (way === 'a stop') await goals.time('the gateway hands over and stops', () => gateway.process.kill('SIGTERM'));
@@ -56,7 +55,7 @@ try {
       else await lab.cable(host, 'down');
       const elsewhere = (): Opened | undefined =>
         poll.since(lostAt).find(({ address, page }) => page !== null && address !== host.address);
-      const { value } = await until('the page comes from another computer', PATIENCE_MS, elsewhere, Boolean);
+      const { value } = await until('the page comes from another computer', elsewhere, Boolean);
       goals.record(`page back after ${way}`, (value as Opened).to - lostAt);
       if (way === 'an unplugged cable') await lab.cable(host, 'up');
       else peers[peers.indexOf(gateway)] = await start(host);

@@ -59,7 +59,7 @@ function writeAlbums(): void {
 
 async function untilCount(what: string, wanted: number, list: () => Promise<readonly unknown[]>): Promise<void> {
   const count = async (): Promise<number> => (await list()).length;
-  await until(what, TIMEOUT_MS, count, (found) => found === wanted);
+  await until(what, count, (found) => found === wanted, TIMEOUT_MS);
 }
 
 interface Contender {

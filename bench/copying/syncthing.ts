@@ -3,7 +3,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../test/lab/lab.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import type { Running } from '../../test/lab/running.ts';
 
 export interface SyncthingSetup {
@@ -53,7 +52,7 @@ export async function startSyncthings(setups: readonly SyncthingSetup[]): Promis
       writeFileSync(join(device.home, 'config.xml'), configOf(device, devices));
       const args = ['serve', `--home=${device.home}`, '--no-browser', '--no-restart', '--no-upgrade'];
       const running = device.host.spawn('syncthing', args, { name: 'syncthing' });
-      await running.line((line) => line.includes('Completed initial scan'), { what: 'scan', timeoutMs: PATIENCE_MS });
+      await running.line((line) => line.includes('Completed initial scan'), { what: 'scan' });
       return running;
     }),
   );

@@ -10,7 +10,6 @@ import { meet } from '../../test/lab/network.ts';
 import { type Peer, startPeer } from '../../test/lab/peers.ts';
 import { until } from '../../test/lab/until.ts';
 
-const PATIENCE_MS = 120_000;
 const HTTP_HOST = '127.0.0.1:7700';
 
 /** Beside each table: figures of a machine with other work are for nobody. */
@@ -42,10 +41,9 @@ export async function goByLoss(lab: Lab): Promise<void> {
 export async function startNodes(lab: Lab, options: { readonly songs: number; readonly holders: number; readonly args?: readonly string[] }): Promise<Node[]> {
   const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)], args: options.args ?? [] })));
-  await meet(peers, PATIENCE_MS);
+  await meet(peers);
   await until(
     `everybody knows ${options.songs} songs`,
-    PATIENCE_MS,
     () => Promise.all(apis.map(async (api) => (await api.catalog()).filter(({ providers }) => providers.length >= options.holders).length)),
     (counts) => counts.every((count) => count === options.songs),
   );

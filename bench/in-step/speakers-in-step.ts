@@ -22,7 +22,6 @@ const playMs = Number(process.argv[2] ?? 1) * 60_000;
 const SONGS = 3;
 const SONG_SECONDS = 50;
 const JITTER_MS = 10;
-const PATIENCE_MS = 30_000;
 /** Time in which two loudspeakers find their step. */
 const SETTLE_MS = 10_000;
 
@@ -47,9 +46,9 @@ try {
     await startPeer(host, { folders: [musicFolder(host)], args: ['--speaker'], env: card.speaker(i) });
   const api = await Api.open(lab.host(1));
   const search = (): Promise<SearchJson> => api.get('/api/search?q=');
-  const { value: found } = await until('songs are known', PATIENCE_MS, search, (now) => now.songs.length === SONGS);
+  const { value: found } = await until('songs are known', search, (now) => now.songs.length === SONGS);
   const on = (): Promise<readonly DeviceJson[]> => api.get('/api/devices');
-  const { value: devices } = await until('both are on', PATIENCE_MS, on, ({ length }) => length === 2);
+  const { value: devices } = await until('both are on', on, ({ length }) => length === 2);
   const inOrder = found.songs.toSorted((a, b) => a.title.localeCompare(b.title));
   await api.post(`/api/queues/Anna/${devices[0]?.id}`, {
     songs: inOrder.map(({ id }) => id),

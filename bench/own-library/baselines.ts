@@ -4,7 +4,6 @@ import { mkdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Host } from '../../test/lab/lab.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import type { Music } from './real-songs.ts';
 
 const PORT = 4_001;
@@ -50,7 +49,7 @@ export async function timePlainTcp(
   { from, to, target }: { readonly from: Host; readonly to: Host; readonly target: string },
 ): Promise<number> {
   const sender = from.spawn(process.execPath, ['-e', SEND, music.folder], { name: 'tar' });
-  await sender.line((line) => line === 'listening', { what: 'sender', timeoutMs: PATIENCE_MS });
+  await sender.line((line) => line === 'listening', { what: 'sender' });
   mkdirSync(target);
   const archive = join(target, 'music.tar');
   const receive = `cat </dev/tcp/${from.address}/${PORT} >"$1" && sync "$1"`;

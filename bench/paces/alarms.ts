@@ -10,7 +10,6 @@ import { Lab } from '../../test/lab/lab.ts';
 import { musicFolder } from '../../test/lab/music.ts';
 import { agree, meet } from '../../test/lab/network.ts';
 import { rest } from '../../test/lab/pace.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { apiOf, type Peer, type StartOptions, startPeer } from '../../test/lab/peers.ts';
 import { SoundCard } from '../../test/lab/sound-card.ts';
 import { until } from '../../test/lab/until.ts';
@@ -42,11 +41,11 @@ async function ringAlarms(goals: Goals<string>, seconds: number, endAt: number):
   const first = await restart(lowest, { args: ['--roles', 'none'] });
   const bedroom = await restart(highest, { args: ['--speaker'], env: card.stereo() });
   const peers = [first, second, third, bedroom];
-  await meet(peers, PATIENCE_MS);
-  await agree(peers, 1, PATIENCE_MS);
+  await meet(peers);
+  await agree(peers, 1);
   const api = await apiOf(bedroom);
   const devices = (): Promise<DeviceJson[]> => api.get('/api/devices');
-  const [speaker] = (await until('the speaker is listed', PATIENCE_MS, devices, ({ length }) => length > 0)).value;
+  const [speaker] = (await until('the speaker is listed', devices, ({ length }) => length > 0)).value;
 
   const leadMs = QUIET_MS + Math.max(seconds * 1_000, MINUTE_MS);
   for (let round = 0; ; round++) {
@@ -62,11 +61,11 @@ async function ringAlarms(goals: Goals<string>, seconds: number, endAt: number):
     await sleep(dueAt - Date.now());
     const dueMs = transcript.nowMs - (Date.now() - dueAt);
     const heard = (): Passage | undefined => transcript.passages(dueMs)[0];
-    const { value: passage } = await until('the alarm is heard', PATIENCE_MS, heard, Boolean);
+    const { value: passage } = await until('the alarm is heard', heard, Boolean);
     goals.record(nameOf(seconds), (passage as Passage).startMs - dueMs);
     await api.post('/api/alarms/stop', {});
     await lab.cable(first.host, 'up');
-    await meet(peers, PATIENCE_MS);
+    await meet(peers);
   }
   await lab.close();
   card.stop();

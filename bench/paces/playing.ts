@@ -10,7 +10,6 @@ import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
 import type { Passage } from '../../test/lab/coded-album.ts';
 import { holdersAmong } from '../../test/lab/homes.ts';
 import { meet } from '../../test/lab/network.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { type Peer, status } from '../../test/lab/peers.ts';
 import { PASSWORD, type Speaker, SpeakerHouse } from '../../test/lab/speaker-house.ts';
 import { until } from '../../test/lab/until.ts';
@@ -94,7 +93,7 @@ class PlayingHouse {
     const timeName = async (pulledAt: number): Promise<void> => {
       const elsewhere = (): Opened | undefined =>
         poll.since(pulledAt).find((opened) => opened.page !== null && opened.address !== address);
-      const { value: opened } = await until('the name moves', PATIENCE_MS, elsewhere, Boolean);
+      const { value: opened } = await until('the name moves', elsewhere, Boolean);
       this.times.name.push((opened as Opened).to - pulledAt);
     };
     const timePage = async (pulledAt: number): Promise<void> => {
@@ -111,10 +110,10 @@ class PlayingHouse {
     await this.#recovered;
     const speaker = this.#speaker;
     const driverName = async (): Promise<string | undefined> => (await speaker.driver())?.name;
-    const { value: name } = await until('a computer drives the speaker', PATIENCE_MS, driverName, Boolean);
+    const { value: name } = await until('a computer drives the speaker', driverName, Boolean);
     await this.#unplug(this.#house.peers.find((peer) => peer.name === name) as Peer, async () => {
       const pulledMs = speaker.nowMs;
-      await until('another computer takes over', PATIENCE_MS, driverName, (now) => now !== undefined && now !== name);
+      await until('another computer takes over', driverName, (now) => now !== undefined && now !== name);
       await speaker.renderer.stillPlays();
       const resumed = speaker.renderer.transcript.passages(pulledMs).at(-1) as Passage;
       this.times.speaker.push(resumed.startMs - pulledMs);
@@ -123,7 +122,7 @@ class PlayingHouse {
 
   async #holders(): ReturnType<typeof holdersAmong> {
     await this.#recovered;
-    return holdersAmong(this.#house.peers, PATIENCE_MS);
+    return holdersAmong(this.#house.peers);
   }
 
   /** The house recovers in the background, while the other one has its turn. */
@@ -133,7 +132,7 @@ class PlayingHouse {
     await lab.cable(host, 'down');
     await measure(Date.now());
     await lab.cable(host, 'up');
-    this.#recovered = meet(peers, PATIENCE_MS).then(() => sleep(SETTLE_MS));
+    this.#recovered = meet(peers).then(() => sleep(SETTLE_MS));
   }
 }
 

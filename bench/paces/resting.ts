@@ -5,7 +5,6 @@ import { holdersAmong } from '../../test/lab/homes.ts';
 import { Lab } from '../../test/lab/lab.ts';
 import { meet } from '../../test/lab/network.ts';
 import { rest } from '../../test/lab/pace.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { apiOf, type Peer, startPeer, status } from '../../test/lab/peers.ts';
 import { until } from '../../test/lab/until.ts';
 import { viewAmong } from '../coordination/fail-over-peers.ts';
@@ -24,7 +23,7 @@ const WAKE_AFTER_MS = 3_000;
 
 /** Takes turns between the coordinator and another holder, because only the loss of the first needs an election. */
 async function victimOf(peers: readonly Peer[], round: number): Promise<Peer> {
-  const { coordinator } = await holdersAmong(peers, PATIENCE_MS);
+  const { coordinator } = await holdersAmong(peers);
   const holders = Object.values((await status(coordinator)).roles);
   const other = peers.find((peer) => peer !== coordinator && holders.includes(peer.id));
   return round % 2 === 0 ? coordinator : (other ?? coordinator);
@@ -34,7 +33,7 @@ async function loseHolders(goals: Goals<Case>, which: Case, endAt: number): Prom
   const lab = await Lab.create({ name: which === WOKEN ? 'woken' : 'unwoken', hosts: 3 });
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
   for (let round = 0; round === 0 || Date.now() + ROUND_MS < endAt; round++) {
-    await meet(peers, PATIENCE_MS);
+    await meet(peers);
     await rest(peers);
     const victim = await victimOf(peers, round);
     const others = peers.filter((peer) => peer !== victim);
@@ -46,7 +45,7 @@ async function loseHolders(goals: Goals<Case>, which: Case, endAt: number): Prom
     await goals.time(which, async () => {
       const api = await apiOf(others[0] as Peer);
       if (which === WOKEN) await api.post('/api/playlists', { profile: 'Anna', name: `Round ${round}` });
-      await until('the roles move', PATIENCE_MS, views, (all) => all.every(Boolean));
+      await until('the roles move', views, (all) => all.every(Boolean));
     });
     await lab.cable(victim.host, 'up');
   }

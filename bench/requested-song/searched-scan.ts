@@ -8,7 +8,6 @@ import type { Millis } from '../../lib/time.ts';
 import { Api, type Song } from '../../test/lab/api.ts';
 import { Lab } from '../../test/lab/lab.ts';
 import { meet } from '../../test/lab/network.ts';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { apiOf, NO_COPIES, type Peer, startPeer } from '../../test/lab/peers.ts';
 import { untilDone, untilScanned } from '../own-library/installation.ts';
 import type { Music } from '../own-library/real-songs.ts';
@@ -113,7 +112,7 @@ export function searchFromSecondComputer(setting: Setting, requests: readonly Re
   return inNewHouse(setting, async (start) => {
     const second = await start(2, []);
     const owner = await start(1, [setting.disk.path]);
-    await meet([owner, second], PATIENCE_MS);
+    await meet([owner, second]);
     return timeRequests(second, requests);
   });
 }

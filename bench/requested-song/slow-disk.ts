@@ -3,7 +3,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
-import { PATIENCE_MS } from '../../test/lab/patience.ts';
 import { until } from '../../test/lab/until.ts';
 import { readBytes } from '../scale/usage.ts';
 
@@ -28,7 +27,7 @@ export async function mountSlowDisk(
     if (bindfs.exitCode !== null) throw new Error('bindfs failed');
     return spawnSync('mountpoint', [path]).status === 0;
   };
-  await until('the slow disk is mounted', PATIENCE_MS, isMounted, Boolean);
+  await until('the slow disk is mounted', isMounted, Boolean);
 
   return {
     path,

@@ -12,7 +12,6 @@ import type { Fixtures } from './fixtures.ts';
 import { GRID } from './media.ts';
 import { showGrid } from './peers.ts';
 
-const PATIENCE_MS = 60_000;
 /** Longer than a child process stays idle, and over before audio analysis begins. */
 const REST_SECONDS_MAX = 35;
 
@@ -36,7 +35,7 @@ export async function measureCovers(fixtures: Fixtures): Promise<void> {
   const lab = await Lab.create({ name: 'years', hosts: 2 });
   const startOwner = async (): Promise<Peer> => {
     const peer = await startPeer(lab.host(1), { data, folders: [music], args: NO_COPIES });
-    await peer.process.event('scanned', PATIENCE_MS);
+    await peer.process.event('scanned');
     await (await apiOf(peer)).get('/api/albums');
     await untilQuiet(peer.process);
     return peer;
@@ -62,7 +61,6 @@ export async function measureCovers(fixtures: Fixtures): Promise<void> {
     });
     await until(
       'the other computer knows the albums',
-      PATIENCE_MS,
       () => status(other),
       ({ catalog }) => catalog.albums === GRID.albums,
     );

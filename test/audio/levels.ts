@@ -13,11 +13,11 @@ import { networkOf, songsOf } from '../fixtures/whole-peer.ts';
 import { openBrowser } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder } from '../lab/music.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { apiOf, dataOf, NO_COPIES, programMissing, startPeer } from '../lab/peers.ts';
 import { roomsMissing } from '../lab/rooms.ts';
 import { RATE, SoundCard } from '../lab/sound-card.ts';
 import { until } from '../lab/until.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 
 /** The tones are so close that they sound equally loud at one amplitude. Levelling lowers the first song and raises
  *  the others. Browsers play Matroska through an <audio> element, and FLAC through Web Audio. */
@@ -52,7 +52,7 @@ const areMeasured = (songs: readonly SongJson[]): boolean =>
 async function measureSongs(t: Test, host: Host): Promise<void> {
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => false };
   const peer = await settledPeer(t, { music: musicFolder(host), data: dataOf(host) }, { loudness });
-  await until('the songs are measured', PATIENCE_MS, () => songsOf(peer), areMeasured);
+  await until('the songs are measured', () => songsOf(peer), areMeasured);
   await peer.stop();
 }
 
@@ -71,8 +71,7 @@ function levelOf(samples: Float32Array, hertz: number): number {
 const chromium = await findChromium();
 const missing = skip || programMissing() || roomsMissing || withFfmpeg.skip;
 
-t.setTimeout(TEST_MS);
-t.test('songs without ReplayGain tags play at an even volume', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('songs without ReplayGain tags play at an even volume', { skip: missing }, async (t) => {
   const lab = await Lab.create({ name: 'levels', hosts: 2 });
   t.teardown(() => lab.close());
   const [shelf, room] = lab.hosts as [Host, Host];
@@ -93,20 +92,19 @@ t.test('songs without ReplayGain tags play at an even volume', { skip: missing, 
   t.teardown(() => browser.close());
   const api = await apiOf(player);
   const page = await browser.newPage({ reducedMotion: 'reduce' });
+  page.setDefaultTimeout(PATIENCE_MS);
   await page.addInitScript("localStorage.setItem('profile', 'Nora')");
-  await page.goto(`http://${room.address}:7700`, { timeout: PATIENCE_MS });
+  await page.goto(`http://${room.address}:7700`);
   const listDevices = (): Promise<DeviceJson[]> => api.get('/api/devices');
-  const { value: devices } = await until('both devices are on', PATIENCE_MS, listDevices, ({ length }) => length === 2);
-  const { value: listed } = await until('the gains arrive', PATIENCE_MS, () => api.catalog(), areMeasured);
+  const { value: devices } = await until('both devices are on', listDevices, ({ length }) => length === 2);
+  const { value: listed } = await until('the gains arrive', () => api.catalog(), areMeasured);
   const songs = SONGS.map(({ title }) => listed.find((song) => song.title === title)?.id);
 
   const stop = await card.record();
   const id = devices.find(({ type }) => type !== 'speaker')?.id;
   await api.post(`/api/queues/Nora/${id}`, { songs, devices: devices.map((device) => device.id), playing: true });
   const listQueues = (): Promise<QueueJson[]> => api.get('/api/queues');
-  await until('the queue ends', PATIENCE_MS, listQueues, (all) =>
-    all.some((queue) => queue.id === id && !queue.playing),
-  );
+  await until('the queue ends', listQueues, (all) => all.some((queue) => queue.id === id && !queue.playing));
   const { speakers } = stop();
 
   for (const [i, name] of ['mpv', 'Chromium'].entries()) {

@@ -2,7 +2,6 @@
 import '../lab/world.ts'; // first: it runs this file again in a world of its own
 import t, { type Test } from 'tap';
 import { isLong } from '../fixtures/effort.ts';
-import { TEST_MS } from '../lab/patience.ts';
 import { nameOf, openPhoneAbroad, phoneAbroadMissing, urlOf } from '../lab/phone-abroad.ts';
 
 const SILENT_MS = 50;
@@ -11,7 +10,6 @@ const claimNoGap = (t: Test, silentMs: number): void => {
   t.ok(silentMs <= SILENT_MS, `${silentMs.toFixed(1)} ms of silence`);
 };
 
-t.setTimeout(TEST_MS);
 t.test('a phone away from home', { skip: phoneAbroadMissing() }, async (t: Test) => {
   const { sites, study, attic, makePrivate, survives } = await openPhoneAbroad(t, 'phone-abroad');
   await makePrivate();

@@ -17,7 +17,6 @@ import { boundKernelBuffers, type Heard, listen, type Manner } from '../lab/ear.
 import { effort, isLong, oneOf, seeded } from '../fixtures/effort.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder, wav } from '../lab/music.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { NO_COPIES, type Peer, programMissing, startPeer } from '../lab/peers.ts';
 import { until } from '../lab/until.ts';
 
@@ -97,8 +96,7 @@ async function record(hosts: readonly Host[]): Promise<Recording[]> {
 
 const quantile = (values: readonly number[], share: number): number => Math.round([...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(share * values.length))] as number);
 
-t.setTimeout(TEST_MS);
-t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
+t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, { skip: skip || programMissing() }, async (t: Test) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'plays', hosts: HOSTS });
   t.teardown(() => lab.close());
@@ -110,7 +108,6 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
   const peers = await Promise.all(lab.hosts.map(start));
   const { value } = await until(
     'everybody knows both holders of each song',
-    PATIENCE_MS,
     () => Promise.all(apis.map(async (api) => (await api.catalog()).filter(({ providers }) => providers.length >= 2))),
     (catalogs) => catalogs.every(({ length }) => length === recordings.length),
   );
@@ -153,7 +150,6 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
       const { id } = peers[host.number - 1] as Peer;
       await until(
         `${host.name} is back after ${way}`,
-        PATIENCE_MS,
         () => Promise.all(listeners.map(async (listener) => (await apiOf(listener).status()).members.find((member) => member.id === id))),
         (members) => members.every((member) => member?.state === 'alive' && member.lastHeardMs < performance.now() - backAt),
       );

@@ -5,7 +5,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { isLoud } from '../lab/browser.ts';
 import { effort } from '../fixtures/effort.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { programMissing } from '../lab/peers.ts';
 import { openRooms, roomsMissing, SETTLE_MS, SILENT, SILENT_MS } from '../lab/rooms.ts';
 import { RATE } from '../lab/sound-card.ts';
@@ -13,8 +12,7 @@ import { until } from '../lab/until.ts';
 
 const ROUNDS = effort({ short: 1, long: 5 });
 
-t.setTimeout(TEST_MS);
-t.test('music in four rooms', { skip: skip || programMissing() || roomsMissing, timeout: TEST_MS }, async (t: Test) => {
+t.test('music in four rooms', { skip: skip || programMissing() || roomsMissing }, async (t: Test) => {
   const rooms = await openRooms(t, { name: 'rooms', servers: 3, speakers: 2, browsers: ['desk', 'sofa'] });
   const { card, survivor, devices: all, deskDevice, speakerMachines, queue } = rooms;
   const [first, second] = rooms.pages;
@@ -23,18 +21,18 @@ t.test('music in four rooms', { skip: skip || programMissing() || roomsMissing, 
     await survivor.post(`/api/queues/${person}/${id}`, { devices: ids, playing: true });
   };
   await first.getByRole('button', { name: 'Play Tones' }).first().click();
-  await until('it plays', PATIENCE_MS, queue, (now) => now?.playing);
+  await until('it plays', queue, (now) => now?.playing);
   await sleep(SETTLE_MS);
 
-  await t.test('in step, whoever of the machines dies', { timeout: TEST_MS }, async (t) => {
+  await t.test('in step, whoever of the machines dies', async (t) => {
     await soundOn([deskDevice.id, ...all.map(({ id }) => id).filter((id) => id !== deskDevice.id)]);
-    await until('all follow', PATIENCE_MS, queue, ({ devices: now }) => now.length === 4);
+    await until('all follow', queue, ({ devices: now }) => now.length === 4);
     await sleep(SETTLE_MS);
     await rooms.listen(t, 'before', () => sleep(1_000));
     await rooms.killAll(t);
   });
 
-  await t.test('from room to room', { timeout: TEST_MS }, async (t) => {
+  await t.test('from room to room', async (t) => {
     for (let round = 0; round < ROUNDS; round += 1) {
       for (const { id, type, machine } of [deskDevice, ...all.filter((device) => device !== deskDevice)]) {
         const stop = await card.record();
@@ -42,7 +40,7 @@ t.test('music in four rooms', { skip: skip || programMissing() || roomsMissing, 
         await soundOn([id]);
         const page = id === deskDevice.id ? first : second;
         if (type !== 'speaker') {
-          const { ms } = await until('the page sounds', PATIENCE_MS, () => isLoud(page), Boolean);
+          const { ms } = await until('the page sounds', () => isLoud(page), Boolean);
           t.ok(ms <= SILENT_MS, `a page sounds after ${Math.round(ms)} ms`);
         }
         await sleep(SETTLE_MS);

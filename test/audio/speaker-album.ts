@@ -9,7 +9,6 @@ import { findChromium } from '../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../lab/browser.ts';
 import { describe, jumpsOf, type Passage, songsOf, writeCodedAlbum } from '../lab/coded-album.ts';
 import { musicFolder } from '../lab/music.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { apiOf, type Peer, programMissing } from '../lab/peers.ts';
 import { RENDERER_KINDS, rendererMissing } from '../lab/renderers.ts';
 import { ALBUM, PASSWORD, type Speaker, SpeakerHouse } from '../lab/speaker-house.ts';
@@ -131,7 +130,7 @@ async function startOtherApp(house: SpeakerHouse): Promise<void> {
   const app = house.spareHost.spawn(process.execPath, ['-e', FILE_SERVER, `${folder}/${FOREIGN_SONG}.flac`], {
     name: 'app',
   });
-  await app.line((line) => line === 'ready', { what: 'server', timeoutMs: PATIENCE_MS });
+  await app.line((line) => line === 'ready', { what: 'server' });
 }
 
 async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): Promise<void> {
@@ -140,7 +139,6 @@ async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): P
   await renderer.setVolume(50);
   await until(
     'its own volume is shown',
-    PATIENCE_MS,
     () => speaker.device(),
     (device) => device?.volume === 50,
   );
@@ -166,7 +164,6 @@ async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): P
   t.comment(describe(renderer.transcript.passages(sinceMs)));
 }
 
-t.setTimeout(TEST_MS);
 t.test(
   'two renderers in one house',
   { skip: missing || RENDERER_KINDS.map(rendererMissing).find(Boolean) || false },

@@ -5,7 +5,6 @@ import t from 'tap';
 import { describe, jumpsOf, type Passage } from '../lab/coded-album.ts';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { effort } from '../fixtures/effort.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { programMissing } from '../lab/peers.ts';
 import { RENDERER_KINDS, type RendererKind, rendererMissing } from '../lab/renderers.ts';
 import { type Speaker, SpeakerHouse } from '../lab/speaker-house.ts';
@@ -36,10 +35,9 @@ function follows(before: Passage, next: Passage): boolean {
   return skipped > -TOLERANCE_SECONDS && skipped < (next.startMs - before.endMs) / 1_000 + TOLERANCE_SECONDS;
 }
 
-t.setTimeout(TEST_MS);
 t.jobs = TESTS_AT_ONCE;
 for (const kind of RENDERER_KINDS) {
-  void t.test(kind, { skip: skip || programMissing() || rendererMissing(kind), timeout: TEST_MS }, async (t) => {
+  void t.test(kind, { skip: skip || programMissing() || rendererMissing(kind) }, async (t) => {
     const house = await SpeakerHouse.open({ name: `takeover-${kind}`, kinds: [kind], songs: SONGS });
     t.teardown(() => house.close());
     const [speaker] = house.speakers as [Speaker];
@@ -49,7 +47,7 @@ for (const kind of RENDERER_KINDS) {
     for (const fault of FAULTS[kind]) {
       // A song's last seconds are a case of their own, which bench/network-speakers.ts measures.
       const position = (): number => speaker.renderer.transcript.passages().at(-1)?.toSeconds ?? 0;
-      await until('it is in mid-song', PATIENCE_MS, position, (seconds) => seconds > 3 && seconds < SONG_SECONDS - 10);
+      await until('it is in mid-song', position, (seconds) => seconds > 3 && seconds < SONG_SECONDS - 10);
       const { passages, drivers } = await loseDriver(house, speaker, fault);
       t.comment(`${fault}: ${drivers.join(' > ')}: ${describe(passages)}`);
       const continues = passages.slice(1).every((next, i) => follows(passages[i] as Passage, next));

@@ -11,7 +11,6 @@ import { icecastCommand, icecastMissing, sourceCommand } from '../fixtures/inter
 import { CastSpeaker } from '../lab/cast-speaker.ts';
 import { describe, Transcript } from '../lab/coded-album.ts';
 import { meet } from '../lab/network.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { apiOf, programMissing } from '../lab/peers.ts';
 import { rendererMissing } from '../lab/renderers.ts';
 import { SoundCard } from '../lab/sound-card.ts';
@@ -20,10 +19,8 @@ import { loseDriver } from '../lab/takeovers.ts';
 import { until } from '../lab/until.ts';
 
 const missing = skip || programMissing() || rendererMissing('gmediarender') || icecastMissing() || mpvMissing;
-const patient = { timeout: TEST_MS };
-const eventually = (claim: string, holds: () => unknown) => until(claim, PATIENCE_MS, holds, Boolean);
+const eventually = (claim: string, holds: () => unknown) => until(claim, holds, Boolean);
 
-t.setTimeout(TEST_MS);
 t.test('a station', { skip: missing, ...patient }, async (t) => {
   const house = await SpeakerHouse.open({
     name: 'station',
@@ -57,7 +54,7 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
   const tuneIn = (device: string) => ({ songs: [id], playing: true, devices: [device] });
   const now = async (peer = house.peers[0]!) => (await apiOf(peer)).get<NowPlayingJson>(`/api/stations/${id}/now`);
 
-  await t.test('plays on gmediarender, and every computer knows its title', patient, async (t) => {
+  await t.test('plays on gmediarender, and every computer knows its title', async (t) => {
     await renderer.hear('it plays', await speaker.update(tuneIn(speaker.id)), ({ song }) => song === 2);
     await admin('metadata?mount=/live&mode=updinfo&song=Low%20Tide');
     for (const peer of house.peers)
@@ -65,7 +62,7 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     t.match((await renderer.media()).metadata, /Harbour FM.*audioBroadcast/);
   });
 
-  await t.test('continues when the relaying computer is killed or unplugged', patient, async (t) => {
+  await t.test('continues when the relaying computer is killed or unplugged', async (t) => {
     for (const fault of ['kill', 'cable'] as const) {
       const { passages, drivers } = await loseDriver(house, speaker, fault);
       t.comment(`${fault}: ${describe(passages)}`);
@@ -73,13 +70,13 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     }
   });
 
-  await t.test('continues on every kind of speaker when it restarts, until the sleep timer', patient, async (t) => {
+  await t.test('continues on every kind of speaker when it restarts, until the sleep timer', async (t) => {
     const card = await SoundCard.start(join(host.directory, 'card'));
     t.teardown(() => card.stop());
     const mpv = new Transcript();
     mpv.follow(card);
     const computer = await startComputer(host, { args: ['--speaker'], env: card.stereo() });
-    await meet([...house.peers, computer], PATIENCE_MS);
+    await meet([...house.peers, computer]);
     const cast = await CastSpeaker.start(house, { name: 'Nest', port: 8_009, person: 'Ben' });
     const devices = [speakerIdOf(computer.id as PeerId), cast.id];
     const api = await house.api();
@@ -91,7 +88,7 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     };
     async function allPlay(song: number) {
       for (const [name, passages] of Object.entries(recordings))
-        await until(`${name} plays tone ${song}`, PATIENCE_MS, passages, (all) =>
+        await until(`${name} plays tone ${song}`, passages, (all) =>
           all.some((one) => one.song === song && one.endMs - one.startMs > 2_000),
         );
     }
@@ -106,7 +103,7 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     await speaker.update({ sleep: { afterMs: 0 } });
     for (const device of devices) await api.post(`/api/queues/Ben/${device}`, { sleep: { afterMs: 0 } });
     await renderer.silence();
-    await until('nothing is downloaded any more', PATIENCE_MS, listeners, (count) => count === '0');
+    await until('nothing is downloaded any more', listeners, (count) => count === '0');
     t.strictSame((await api.get<{ plays: unknown[] }>('/api/plays?profile=Anna')).plays, []);
     await computer.process.kill('SIGTERM');
   });

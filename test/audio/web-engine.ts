@@ -9,9 +9,7 @@ import { encode, songOf, withFfmpeg } from '../browser/engine-parts/sounds.ts';
 import { type Heard, isSame, type Stepped } from '../browser/engine-parts/types.ts';
 import { wav } from '../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
-import { effort, isLong } from '../fixtures/effort.ts';
-
-t.setTimeout(effort({ short: 300_000, long: 1_800_000 }));
+import { isLong } from '../fixtures/effort.ts';
 
 t.test('the sound of the audio engine', withChromium, async (t) => {
   const browser = await EngineBrowser.open(t);

@@ -10,8 +10,8 @@ import { FLAGS } from '../browser/engine-parts/browser.ts';
 import { findChromium } from '../fixtures/chromium.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { home, songsOf } from '../fixtures/whole-peer.ts';
-import { TEST_MS } from '../lab/patience.ts';
 import { RATE, SoundCard } from '../lab/sound-card.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 
 const TONE_HZ = 440;
 const PULSES_PER_SECOND = 2;
@@ -42,8 +42,7 @@ const skip =
   !(executablePath && ['ffmpeg', 'pulseaudio', 'pactl', 'parec'].every(installed)) &&
   'this needs Chromium, ffmpeg and PulseAudio (apt-get install chromium ffmpeg pulseaudio pulseaudio-utils)';
 
-t.setTimeout(TEST_MS);
-t.test('a book changes its speed and keeps its pitch', { skip, timeout: TEST_MS }, async (t) => {
+t.test('a book changes its speed and keeps its pitch', { skip }, async (t) => {
   const where = await home(t);
   const pulses = `aevalsrc='0.5*sin(2*PI*${TONE_HZ}*t)*lt(mod(t*${PULSES_PER_SECOND},1),0.5)':s=${RATE}:d=120`;
   const tags = ['title=Pulses', 'album=Pulses', 'genre=Audiobook'].flatMap((tag) => ['-metadata', tag]);
@@ -61,6 +60,7 @@ t.test('a book changes its speed and keeps its pitch', { skip, timeout: TEST_MS 
   });
   try {
     const page = await browser.newPage();
+    page.setDefaultTimeout(PATIENCE_MS);
     await new Watch(browser).visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, {
       name: 'Anna',
       page,

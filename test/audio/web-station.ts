@@ -12,7 +12,6 @@ import { Api } from '../lab/api.ts';
 import { openBrowser, openPage } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder } from '../lab/music.ts';
-import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { dataOf, NO_COPIES, programMissing, startPeer } from '../lab/peers.ts';
 import { roomsMissing, SILENT, silenceOf } from '../lab/rooms.ts';
 import { RATE, SoundCard } from '../lab/sound-card.ts';
@@ -23,10 +22,9 @@ const PASSWORD = 'seven red boats';
 const missing = skip || programMissing() || roomsMissing || icecastMissing();
 const isStream = (url: string): boolean => /stations\/\w+\/audio$/.test(url);
 const eventually = (claim: string, look: () => Promise<unknown>) =>
-  until(claim, PATIENCE_MS, () => look().catch(() => false), Boolean);
+  until(claim, () => look().catch(() => false), Boolean);
 
-t.setTimeout(TEST_MS);
-t.test('a station plays in a browser', { skip: missing, timeout: TEST_MS }, async (t: Test) => {
+t.test('a station plays in a browser', { skip: missing }, async (t: Test) => {
   const lab = await Lab.create({ name: 'web-station', hosts: 4 });
   t.teardown(() => lab.close());
   const [sofa, ...hosts] = lab.hosts as [Host, Host, Host, Host];

@@ -8,8 +8,7 @@ import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
 const { people, common } = labels;
-const TEST_MS = 240_000;
-const options = { skip: withChromium.skip, timeout: TEST_MS };
+const options = { skip: withChromium.skip };
 const ALBUM = {
   ...WINDOW,
   genre: 'Folk',
@@ -39,8 +38,6 @@ const WALK = [
   ['/downloads', 'Trip', `main a[href="/downloads"]`],
   ['/settings', 'English', '.top .push button:visible >> nth=-1', `role=menuitem[name="${common.settingsPage}"]`],
 ] as const;
-
-t.setTimeout(3 * TEST_MS);
 
 t.test('every page that works offline reopens after a restart without a network', options, async (t) => {
   const house = await toneHouse(t, [ALBUM]);

@@ -2,17 +2,14 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { SOON_MS, until } from '../lab/until.ts';
+import { until } from '../lab/until.ts';
 import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { drawn } from './app-parts/visitor.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(180_000);
-
 t.test('away, pages show the downloads and likes of their owner only', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t);
   const { id } = await house.api('playlists', { name: 'Mixed', songs: ['Low Tide', 'Kettle'].map(house.songId) });
   await house.api('stars', { starred: true, songs: ['Driftwood', 'Blue Plates'].map(house.songId) });
@@ -52,7 +49,6 @@ t.test('away, pages show the downloads and likes of their owner only', withChrom
 });
 
 t.test('a download keeps songs whose files were deleted, until they leave its list', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t);
   await house.api('stars', { starred: true, songs: ['Driftwood', 'Low Tide'].map(house.songId) });
   const phone = await Phone.start(t, house);
@@ -78,7 +74,6 @@ t.test('a download keeps songs whose files were deleted, until they leave its li
 });
 
 t.test('the app still opens if the link fails while it is renewing its start page', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t, [WINDOW]);
   const phone = await Phone.start(t, house);
   const { page, link } = phone;
@@ -92,12 +87,11 @@ t.test('the app still opens if the link fails while it is renewing its start pag
     void (window.fetch = (...args) => (args[0] === '/' ? cutAndFetch(...args) : real(...args)));
   }`);
   link.set('pass');
-  await until('the start page is requested', SOON_MS, () => page.evaluate('window.hasTried'), Boolean);
+  await until('the start page is requested', () => page.evaluate('window.hasTried'), Boolean);
   await t.resolves(phone.open());
 });
 
 t.test('a pause right after Shuffle all is not mistaken for a computer that hangs', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t, [WINDOW]);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(WINDOW.name));

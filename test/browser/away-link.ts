@@ -1,15 +1,12 @@
 // What the phone does when its link fails in the middle of something.
 import t from 'tap';
-import { SOON_MS, until } from '../lab/until.ts';
+import { until } from '../lab/until.ts';
 import { SALT, WINDOW } from './app-parts/house.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(180_000);
-
 t.test('a song resumes after a gap, and a like survives closing the page', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(WINDOW.name));
@@ -36,11 +33,10 @@ t.test('a song resumes after a gap, and a like survives closing the page', withC
     const { albums, songs } = await house.api('stars/ids');
     return albums.length + songs.length;
   };
-  t.equal((await until('the like arrives', SOON_MS, liked, Boolean)).value, 1);
+  t.equal((await until('the like arrives', liked, Boolean)).value, 1);
 });
 
 t.test('an unlike shows while it waits to be sent, until a later like overrules it', withChromium, async (t) => {
-  t.setTimeout(180_000);
   const house = await toneHouse(t);
   const phone = await Phone.start(t, house);
   const [song = '', bystander = ''] = Object.keys(WINDOW.songs);

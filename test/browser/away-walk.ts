@@ -2,15 +2,14 @@
 // and nothing shows as playing while silent. After every return, each change has arrived once.
 import t from 'tap';
 import type { Random } from '../../lib/random.ts';
-import { effort, isLong, oneOf, seed, seeded, timeLimit } from '../fixtures/effort.ts';
-import { SOON_MS, until } from '../lab/until.ts';
+import { effort, isLong, oneOf, seed, seeded } from '../fixtures/effort.ts';
+import { until } from '../lab/until.ts';
 import { sampleOf, watchSilence } from './away-parts/walk-silence.ts';
 import { EVENTS, firstStep, returnHome, type Step, TAPS } from './away-parts/walk-steps.ts';
 import { startWorld, type World } from './away-parts/walk-world.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
 const ROUNDS = effort({ short: 1, long: 8 });
-const TIMEOUT_MS = timeLimit({ short: 240_000, long: 1_200_000 });
 
 /** A round has every event and every tap, so that even the short walk leaves none out. */
 function drawRound(random: Random): Step[] {
@@ -24,15 +23,13 @@ async function walk(world: World): Promise<void> {
     await step(world);
     await until(
       'the player shows what is heard',
-      SOON_MS,
       () => sampleOf(world.phone),
       ({ playing, tones }) => playing === world.house.titleOf(tones),
     );
   }
 }
 
-t.setTimeout(TIMEOUT_MS);
-t.test('downloads play and nothing is lost on a random walk', { ...withChromium, timeout: TIMEOUT_MS }, async (t) => {
+t.test('downloads play and nothing is lost on a random walk', withChromium, async (t) => {
   const world = await startWorld(t, seeded(t));
   const finished = new AbortController();
   try {

@@ -10,7 +10,7 @@ import { computer, hashesIn } from '../fixtures/computer.ts';
 import { stall } from '../fixtures/faults/faulty-disk.ts';
 import { dataOn, hasSongs, lostHouse } from '../fixtures/houses/lost-house.ts';
 import { recordCalls } from '../fixtures/replace.ts';
-import { home, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -46,7 +46,7 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
   await page.goto('about:blank');
   const cancels = recordCalls(t, fresh.peer.core.restore, 'cancel');
   const stopped = interrupt(fresh.peer);
-  await until('the shutdown ends the restore', SOON_MS, () => cancels.length, Boolean);
+  await until('the shutdown ends the restore', () => cancels.length, Boolean);
   slowFolder.resume();
   await stopped;
   const left = 24 - Object.keys(await hashesIn(fresh.music)).length;
@@ -159,7 +159,7 @@ appTest(
 
     await desk.peer.stop();
     const preview = () => fresh.api.post('restore/preview', { from: disk, to: fresh.music, onlyMissing: true });
-    await until('the computer counts as off', SOON_MS, preview, ({ songs }) => songs === 2);
+    await until('the computer counts as off', preview, ({ songs }) => songs === 2);
     const counting = new Promise<Route>((resolve) => void page.route('**/api/restore/preview', resolve));
     const rebuilds: string[] = [];
     page.on('request', (request) => request.url().endsWith('/rebuild') && rebuilds.push(request.url()));

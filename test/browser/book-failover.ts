@@ -5,7 +5,7 @@ import { oneFileBook } from '../fixtures/music/book-files.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';
 import { Listener } from '../fixtures/clients/listener.ts';
 import { settledPeer } from '../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import * as book from './app-parts/book-listener.ts';
@@ -23,7 +23,7 @@ async function newComputer(t: Test, name: string) {
 }
 
 const queueBecomes = (api: Listener, claim: string, holds: (queue: any) => boolean): Promise<unknown> =>
-  until(claim, SOON_MS, async () => (await api.get('queues'))[0] ?? {}, holds);
+  until(claim, async () => (await api.get('queues'))[0] ?? {}, holds);
 
 /** Plays the book at double speed from another computer, and then stops that one. */
 async function failOver(t: Test, watch: Watch, attic: { readonly http: string; readonly api: Listener }) {
@@ -88,6 +88,6 @@ appTest(
 
     const bookmark = async (): Promise<number> =>
       (await api.get('bookmarks?profile=Anna')).bookmarks[0]?.resumeMs / 1000;
-    await until('the bookmark is there too', SOON_MS, bookmark, isAtLastPlace);
+    await until('the bookmark is there too', bookmark, isAtLastPlace);
   },
 );

@@ -6,15 +6,12 @@ import { Phone } from './away-parts/phone.ts';
 import { LISTENER, toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(180_000);
-
 const DESKTOP = 'd'.repeat(32);
 const TITLES = ['Anchor', 'Breakers', 'Current', 'Dune', 'Estuary'];
 const SECONDS = Object.fromEntries(TITLES.map((title) => [title, 120]));
 const BOOK = { name: 'The Long Tide', artist: 'Ida Wren', genre: 'Audiobook', songs: SECONDS };
 
 t.test('a phone continues where the book was heard last', { ...withChromium }, async (t) => {
-  t.setTimeout(170_000);
   const house = await toneHouse(t, [SALT, BOOK]);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(SALT.name));

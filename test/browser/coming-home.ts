@@ -1,17 +1,14 @@
 // A phone's queue across leaving and returning, while other devices play at home.
 import t, { type Test } from 'tap';
-import { SOON_MS, until } from '../lab/until.ts';
+import { until } from '../lab/until.ts';
 import { SALT, WINDOW } from './app-parts/house.ts';
 import { Phone } from './away-parts/phone.ts';
 import { LISTENER, toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(240_000);
-
 const DESKTOP = 'd'.repeat(32);
 
 async function setUp(t: Test, album = SALT) {
-  t.setTimeout(120_000);
   const house = await toneHouse(t, [WINDOW, album]);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(SALT.name));
@@ -35,7 +32,7 @@ async function setUp(t: Test, album = SALT) {
     async phonePlays(title: string): Promise<string> {
       const isIt = (one: any) => one.playing && one.song?.title === title && one.devices.join() === device;
       const find = async () => (await call('queues')).find(isIt)?.id;
-      return (await until<string>(`the phone's queue is at ${title}`, SOON_MS, find, Boolean)).value;
+      return (await until<string>(`the phone's queue is at ${title}`, find, Boolean)).value;
     },
     async leave(): Promise<void> {
       phone.link.set('refuse');
@@ -54,7 +51,7 @@ t.test('a long queue goes on away, and returns beside the one in use', { ...with
   await queue(device, { songs: titles.map(house.songId), playing: true, devices: [device] });
   await phone.hears('Low Tide');
   const remembered = () => phone.page.evaluate("JSON.parse(localStorage['whole-queue'] ?? '[]').length");
-  await until('the whole list is stored', SOON_MS, remembered, (length) => length === titles.length);
+  await until('the whole list is stored', remembered, (length) => length === titles.length);
   await leave();
   await phone.restart();
   await phone.go('/playing?view=queue');
@@ -104,7 +101,7 @@ t.test('Play means here once the other browser is out of reach or long paused', 
   await bar.waitFor();
   await press('Play');
   const isPlaying = (one: any): boolean => one.playing;
-  const { value: recent } = await until('the album starts', SOON_MS, () => queue(own), isPlaying);
+  const { value: recent } = await until('the album starts', () => queue(own), isPlaying);
   t.same(recent.devices, [DESKTOP], 'after a short pause the phone is still a remote control');
 
   await phone.page.route('**/api/queues/*/*/entries*', async (route) => {

@@ -6,8 +6,6 @@ import { Phone } from './away-parts/phone.ts';
 import { LISTENER, toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(180_000);
-
 const DESKTOP = 'd'.repeat(32);
 const TITLES = Array.from({ length: 40 }, (_, i) => `Part ${i + 1}`);
 /** The test hears these to their end. */
@@ -17,7 +15,6 @@ const BEGUN_MS = 12_000;
 const BOOK = { name: 'The Long Tide', artist: 'Ida Wren', genre: 'Audiobook', songs: SECONDS };
 
 t.test('a place reaches the house after a commute, unless a later one is there', { ...withChromium }, async (t) => {
-  t.setTimeout(170_000);
   const house = await toneHouse(t, [SALT, BOOK]);
   const phone = await Phone.start(t, house);
   await phone.download(house.albumPath(SALT.name));

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import tap, { type Test } from 'tap';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PROGRAM } from '../fixtures/command.ts';
-import { SOON_MS, until } from '../lab/until.ts';
+import { until } from '../lab/until.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { heardTo, UNREACHABLE } from './app-parts/visitor.ts';
@@ -54,7 +54,7 @@ else
     await page.locator('.player .source b').filter({ hasNotText: name }).waitFor();
     await t.rejects(statusAt(address), 'its process is gone');
     const others = ['kitchen', 'studio', 'attic'].filter((other) => other !== name);
-    await until('the others hold all roles', SOON_MS, holders, (all) => all.every((one) => others.includes(one)));
+    await until('the others hold all roles', holders, (all) => all.every((one) => others.includes(one)));
     await page.locator('.demo-roles .moved', { hasText: 'Coordinator' }).getByText(`was ${name}`).waitFor();
 
     const house = await page.locator('.floors').boundingBox();
@@ -65,7 +65,7 @@ else
     const songEnds = async (how?: () => Promise<void>): Promise<void> => {
       const before = await title.innerText();
       await how?.();
-      await title.filter({ hasNotText: before }).waitFor({ timeout: 2 * SOON_MS });
+      await title.filter({ hasNotText: before }).waitFor();
     };
     await songEnds();
     // That song may have been in the page's buffer, but the one after it has to come from another computer.

@@ -7,7 +7,7 @@ import { contentId, type DeviceId } from '../../lib/ids.ts';
 import { busyPeer } from '../fixtures/peer.ts';
 import { addPeople, asMachine } from '../fixtures/private-house.ts';
 import { fillForSlowScan, holdScan } from '../fixtures/houses/slow-scan.ts';
-import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, machineWith, SALT, WINDOW } from './app-parts/house.ts';
@@ -95,7 +95,6 @@ appTest("a party guest's search shows a waiting song by itself, without live eve
   await addPeople(attic, { Nora: 'owner' });
   const { value: songs } = await until(
     'a song is scanned',
-    SOON_MS,
     () => songsOf(attic),
     ({ length }) => length > 0,
   );

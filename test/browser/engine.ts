@@ -19,8 +19,6 @@ import {
   withoutWaits,
 } from './engine-parts/types.ts';
 
-t.setTimeout(900_000);
-
 t.test('the audio engine', withChromium, async (t) => {
   const browser = await EngineBrowser.open(t);
   const server = await browser.machine(t);

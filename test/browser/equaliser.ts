@@ -1,6 +1,5 @@
 // Measures the equaliser in rendered audio, and in the app while a song is playing.
 import type { Page } from 'playwright-core';
-import { SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -104,14 +103,12 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await go(page, '/settings');
   const { value: flatDb } = await until(
     'the song is heard',
-    SOON_MS,
     () => levelDbOf(page),
     (db) => db > -40,
   );
   const changesBy = (db: number): Promise<unknown> =>
     until(
       `the level changes by ${db} dB`,
-      SOON_MS,
       () => levelDbOf(page),
       (now) => Math.abs(now - flatDb - db) < 0.5,
     );
@@ -137,7 +134,6 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
   await until(
     'the queue is paused',
-    SOON_MS,
     () => peer.core.remote.queues(),
     ([one]) => one?.place.playing === false,
   );

@@ -7,7 +7,7 @@ import { flac, type FixtureTags } from '../fixtures/audio.ts';
 import { fill } from '../fixtures/backups/backup-disks.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
-import { home, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -60,7 +60,7 @@ async function startHall(t: Test) {
   const peer = await settledPeer(t, where, { name: 'hall', http: { port: 0 } });
   const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}/api/${path}`)).json();
   const countSongs = async (): Promise<number> => (await get('songs?limit=1')).total;
-  await until('the songs are scanned', SOON_MS, countSongs, (total) => total === files.length);
+  await until('the songs are scanned', countSongs, (total) => total === files.length);
   return { peer, get, music: where.music };
 }
 

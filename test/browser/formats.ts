@@ -6,6 +6,7 @@ import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { decoded, writeNoise } from '../fixtures/music/images.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 import { callIn, EngineBrowser, openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';
@@ -28,7 +29,6 @@ const withFirefox = {
 
 let chromium: Promise<Browser> | undefined;
 
-t.setTimeout(900_000);
 t.teardown(async () => (await chromium)?.close());
 
 async function songsOf(peer: KilledPeer, count: number): Promise<readonly ListedSong[]> {
@@ -39,6 +39,7 @@ async function songsOf(peer: KilledPeer, count: number): Promise<readonly Listed
 async function playInChromium(t: Test, options: TestServerOptions, userAgent?: string): Promise<readonly Result[]> {
   const { url, results } = await startTestServer(t, options);
   const page = await (await (chromium ??= openBrowser(shell as string))).newPage({ ...(userAgent && { userAgent }) });
+  page.setDefaultTimeout(PATIENCE_MS);
   t.teardown(() => page.close());
   await page.goto(url);
   return results;

@@ -2,11 +2,10 @@
 // written directly here; app-parts/phones.ts creates one through the interface.
 import t from 'tap';
 import { asMachine } from '../fixtures/private-house.ts';
-import { SOON_MS } from '../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 import { machineWith, WINDOW } from './app-parts/house.ts';
 import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 
-t.setTimeout(400_000);
 t.test("other guests' plays and a playlist whose name is taken stay with Guest", { ...withChromium }, async (t) => {
   const peer = await machineWith(t, [WINDOW], { name: 'hall' });
   const browser = await openBrowser(shell as string);
@@ -32,7 +31,7 @@ t.test("other guests' plays and a playlist whose name is taken stay with Guest",
     url = peer.httpUrl,
   ): Promise<void> => {
     const page = await browser.newPage({ reducedMotion: 'reduce' });
-    page.setDefaultTimeout(4 * SOON_MS);
+    page.setDefaultTimeout(PATIENCE_MS);
     await page.addInitScript(`localStorage.setItem('guest-activity', ${JSON.stringify(JSON.stringify({ actions }))})`);
     await page.addInitScript(`localStorage.setItem('welcome', 'done')`);
     await page.goto(url);

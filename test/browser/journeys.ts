@@ -1,7 +1,6 @@
 // Walks the everyday journeys in real Firefox and WebKit. `node test/browser/journeys.ts webkit` uses only one.
 import { installed, skip as noLab } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
-import { TEST_MS } from '../lab/patience.ts';
 import { firefox } from './journeys-parts/firefox.ts';
 import { openScene } from './journeys-parts/scene.ts';
 import { JOURNEYS } from './journeys-parts/walk.ts';
@@ -15,9 +14,8 @@ const noSound =
   !['ffmpeg', 'pulseaudio', 'pactl', 'parec'].every(installed) &&
   'the journeys need ffmpeg and PulseAudio (apt-get install ffmpeg pulseaudio pulseaudio-utils)';
 
-t.setTimeout(TEST_MS);
 for (const engine of engines) {
-  void t.test(engine.name, { skip: noLab || noSound || engine.skip, timeout: TEST_MS }, async (t) => {
+  void t.test(engine.name, { skip: noLab || noSound || engine.skip }, async (t) => {
     const scene = await openScene(t, engine);
     for (const [claim, walk] of Object.entries(JOURNEYS)) {
       await t.test(claim, () => walk(scene));

@@ -5,7 +5,7 @@ import { fill } from '../fixtures/backups/backup-disks.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine } from '../fixtures/private-house.ts';
 import { BANDS, recordShelf } from '../fixtures/music/record-shelf.ts';
-import { home, songsOf, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -46,7 +46,7 @@ async function jumps(page: Page, letter: string, name: string): Promise<void> {
   const item = page.locator('main :is(.tile, .song)', { hasText: name });
   const gap = async (): Promise<number> =>
     (await item.boundingBox())!.y - (await page.locator('.top').boundingBox())!.height;
-  await until(`${name} is at the top`, SOON_MS, gap, (pixels) => Math.abs(pixels) < 3);
+  await until(`${name} is at the top`, gap, (pixels) => Math.abs(pixels) < 3);
   await reads(page, '.letters [aria-current]', [letter]);
   await page.evaluate('scrollTo(0, 0)');
 }

@@ -9,7 +9,6 @@ import { navigateTo } from './away-parts/phone.ts';
 import { EAR, LISTENER, toneHouse } from './away-parts/phone-music.ts';
 
 const WARNING = 'Downloaded, but may not open offline yet';
-const RETURN_MS = 60_000;
 
 /** A page script that adds each change in the number of audible songs to `audible`. */
 const RECORD_AUDIBLE = `{
@@ -53,9 +52,7 @@ appTest(
     await go('/house');
     await page.evaluate(RECORD_AUDIBLE);
 
-    const events = page.waitForResponse((response) => response.url().startsWith(`${origin}/api/events`), {
-      timeout: RETURN_MS,
-    });
+    const events = page.waitForResponse((response) => response.url().startsWith(`${origin}/api/events`));
     await house.restart({ http: { port: Number(port) } });
     await events;
     await page.locator('.window', { hasText: 'kitchen' }).click();

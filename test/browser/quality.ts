@@ -17,14 +17,13 @@ const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_3 like Mac OS X) AppleWebK
 const SECONDS = 120;
 /** About half of what the song needs. */
 const SLOW_KBPS = 700;
-const PATIENCE_MS = 90_000;
 
 const skip = withFfmpeg.skip || withChromium.skip;
 
 async function showsFormat(page: Page, format: RegExp): Promise<void> {
   await page.locator('.playing-title [aria-haspopup=menu]').click();
   await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
-  await page.locator('.heard-format', { hasText: format }).waitFor({ timeout: PATIENCE_MS });
+  await page.locator('.heard-format', { hasText: format }).waitFor();
   await page.getByRole('dialog').getByRole('button', { name: labels.common.close }).click();
 }
 
@@ -33,7 +32,6 @@ const seek = (page: Page, second: number): Promise<void> => page.locator('.playe
 const heardTo = (page: Page, second: number): Promise<unknown> =>
   until(
     `the song reaches second ${second}`,
-    PATIENCE_MS,
     () => secondOf(page),
     (now) => now >= second,
   );
@@ -47,12 +45,10 @@ const requestsWith = ({ requests }: SlowLink, name: string): URL[] =>
 const speedTests = (link: SlowLink, count: number): Promise<unknown> =>
   until(
     'the connection is measured',
-    PATIENCE_MS,
     async () => requestsWith(link, 'bytes').length,
     (n) => n >= count,
   );
 
-t.setTimeout(900_000);
 t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
   const browser = await openBrowser(shell as string);
   t.teardown(() => browser.close());
@@ -101,7 +97,7 @@ t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
       // The buffer's length depends on how much had arrived before the computer died.
       const hasFailedOver = (): boolean =>
         link.requests.some(({ origin, href }) => origin === link.urls[1] && /transcode|\/play\//.test(href));
-      await until('it continues from the other computer', PATIENCE_MS, hasFailedOver, Boolean);
+      await until('it continues from the other computer', hasFailedOver, Boolean);
       await keepsPlaying(page, 1);
       await showsFormat(page, lowered);
       t.pass('it seeks and fails over');
@@ -109,7 +105,6 @@ t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
       link.link.kbps = link.source.kbps = Infinity;
       await until(
         'the largest speed test is reached',
-        PATIENCE_MS,
         async () => requestsWith(link, 'bytes').at(-1)?.search,
         (search) => search === '?bytes=384000',
       );

@@ -1,11 +1,12 @@
 // The "Start at login" switch, on the real program with a stand-in for systemd.
 import t from 'tap';
-import { notLinux, PATIENCE_MS, serviceComputer } from '../fixtures/service-computer.ts';
+import { notLinux, serviceComputer } from '../fixtures/service-computer.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 import { until } from '../lab/until.ts';
 import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 
 const UNIT = '.config/systemd/user/spotify-peer.service';
-const OPTIONS = { skip: notLinux || withChromium.skip, timeout: 2 * PATIENCE_MS };
+const OPTIONS = { skip: notLinux || withChromium.skip };
 
 t.test('Start at login is turned on in setup and off on House, and explains a failure', OPTIONS, async (t) => {
   const { run, read, standIn } = serviceComputer(t);
@@ -19,7 +20,7 @@ t.test('Start at login is turned on in setup and off on House, and explains a fa
 
   await page.goto(link);
   await toggle(false).click();
-  await until('the unit is written', PATIENCE_MS, () => read(UNIT), Boolean);
+  await until('the unit is written', () => read(UNIT), Boolean);
   await page.goto(house);
   await toggle(true).waitFor();
   const saved = page.waitForResponse(

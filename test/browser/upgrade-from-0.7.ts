@@ -21,9 +21,6 @@ import { toneHouse } from './away-parts/phone-music.ts';
 import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-const TEST_MS = 500_000;
-/** A disk gets changes to playlists and likes after 30 seconds, and isn't complete until then. */
-const DISK_MS = 90_000;
 const ALBUM = { ...WINDOW, songs: { 'Blue Plates': 200, Kettle: 2 } };
 
 /** Everything in the house. Presents is Anna's private playlist, and her likes and plays are private too. */
@@ -90,9 +87,7 @@ async function checkDisks(t: Test, api: Listener, ids: { red: string; blue: stri
     RED: { id: ids.red, state: 'complete', songs, withData: true },
     BLUE: { id: ids.blue, state: 'complete', songs, withData: false },
   };
-  const { value } = await until('the disks are up to date', DISK_MS, disks, (seen) =>
-    isDeepStrictEqual(seen, expected),
-  );
+  const { value } = await until('the disks are up to date', disks, (seen) => isDeepStrictEqual(seen, expected));
   t.strictSame(value, expected, 'the same disks are up to date, and keep their choices about user data');
 }
 
@@ -102,8 +97,7 @@ const appOf = async ({ http }: Running): Promise<string> => (await fetch(`${http
 const hasStored = async (phone: Phone, app: string): Promise<boolean> =>
   (await phone.page.evaluate("JSON.parse(localStorage['offline-player'] ?? '{}').script")) === app;
 
-const options = { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS };
-t.setTimeout(TEST_MS);
+const options = { skip: withChromium.skip || releasedMissing() };
 t.test(`a private house of ${SEVENTH} loses nothing in the upgrade`, options, async (t) => {
   // Two computers of 0.7 form a private house.
   const released = releasedProgramWithWebApp(SEVENTH);

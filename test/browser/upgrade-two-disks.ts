@@ -21,9 +21,6 @@ import { toneHouse } from './away-parts/phone-music.ts';
 import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-const TEST_MS = 400_000;
-/** A disk gets changes to playlists and likes after 30 seconds, and isn't complete until then. */
-const DISK_MS = 90_000;
 const ALBUM = { ...WINDOW, songs: { 'Blue Plates': 200, Kettle: 2 } };
 /** Release 0.6 wrote this folder's name to disks as it is, although Windows forbids it. */
 const DESK_MUSIC = { 'Why Not?/1.flac': song(1), 'Why Not?/1.lrc': '[00:01.00]Grey on grey\n' };
@@ -87,8 +84,7 @@ async function checkRestore(t: Test, disk: string, files: object, contents: Cont
   t.strictSame(...(await eventually(() => contentsOf(fresh.api), contents)));
 }
 
-const options = { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS };
-t.setTimeout(TEST_MS);
+const options = { skip: withChromium.skip || releasedMissing() };
 t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, async (t) => {
   const released = releasedProgramWithWebApp(SIXTH);
   const tones = await toneHouse(t, [ALBUM]);
@@ -108,7 +104,7 @@ t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, asyn
     for (const { api, http } of [laptop, desk]) {
       t.strictSame(...(await eventually(() => contentsOf(api), contents)), `the library ${when}`);
       const areExpected = (seen: string[]): boolean => seen.join() === disks.join();
-      await until(`${disks.join(' and ')} ${when}`, DISK_MS, () => disksOf(api), areExpected);
+      await until(`${disks.join(' and ')} ${when}`, () => disksOf(api), areExpected);
       t.equal((await fetch(`${http}/api/playlists`)).status, 403, 'strangers are refused');
       t.equal(await new Browser(http).logIn('Anna', PASSWORD), 200, 'Anna can log in');
     }

@@ -23,17 +23,15 @@ import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-const TEST_MS = 300_000;
 const ALBUM = { ...WINDOW, songs: { 'Blue Plates': 200, Kettle: 2 } };
 
 // The release computes password hashes at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
-t.setTimeout(2 * TEST_MS);
 for (const release of [FOURTH, FIFTH] as const)
   t.test(
     `a private house of ${release} keeps its backup disk, alarms and downloads through the upgrade`,
-    { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS },
+    { skip: withChromium.skip || releasedMissing() },
     async (t) => {
       const tones = await toneHouse(t, [ALBUM]);
       const homes = [await home(t), await home(t)] as const;

@@ -11,7 +11,7 @@ import { Client } from '../../bin/client.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
-import { home, SOON_MS } from '../fixtures/whole-peer.ts';
+import { home } from '../fixtures/whole-peer.ts';
 import { sha256, wav } from '../lab/music.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -41,7 +41,7 @@ async function drop(page: Page, ...files: string[]): Promise<void> {
     });
   await drag('dragEnter');
   const isAccepted = (): Promise<boolean> => drag('dragOver').then(() => page.locator('.upload-overlay').isVisible());
-  await until('the page accepts the drop', SOON_MS, isAccepted, Boolean);
+  await until('the page accepts the drop', isAccepted, Boolean);
   await drag('drop');
 }
 
@@ -141,7 +141,6 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   const inboxHas = (field: 'usedBytes' | 'quotaBytes', bytes: number): Promise<unknown> =>
     until(
       `${field} is ${bytes}`,
-      SOON_MS,
       () => client.api('GET /api/inbox'),
       (inbox) => inbox[field] === bytes,
     );

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { SOON_MS } from '../lab/until.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 import { makeMutant } from '../sim/mutation.ts';
 import { ACTIONS } from './actions.ts';
 import { MUTANTS } from './mutants.ts';
@@ -59,7 +59,11 @@ function parse() {
       build: join(import.meta.dirname, '../..'),
       only: values.steps?.split(',').map((step) => whole(step)),
       without,
-      patienceMs: values.patience ? 1_000 * whole(values.patience) : mutants.length > 0 ? MUTANT_PATIENCE_MS : SOON_MS,
+      patienceMs: values.patience
+        ? 1_000 * whole(values.patience)
+        : mutants.length > 0
+          ? MUTANT_PATIENCE_MS
+          : PATIENCE_MS,
       shrinkMs: 1_000 * whole(values.shrink ?? (values.steps || values.mutants ? '0' : '90')),
       isVerbose: values.verbose,
     };

@@ -1,6 +1,6 @@
 // Plays a story in a real house, and checks the rules after every step.
 import type { Millis } from '../../lib/time.ts';
-import { SOON_MS } from '../lab/until.ts';
+import { PATIENCE_MS } from '../lab/patience.ts';
 import type { Action, World } from './action.ts';
 import { ACTIONS } from './actions.ts';
 import { canFollow } from './backups/actions/sharing.ts';
@@ -36,7 +36,7 @@ function untilPossible({ house, model }: World, { action }: Step): Promise<void>
 }
 
 export async function play(story: readonly Step[], options: PlayOptions = {}): Promise<Outcome> {
-  const { patienceMs = SOON_MS, log = () => undefined } = options;
+  const { patienceMs = PATIENCE_MS, log = () => undefined } = options;
   const model = new Model();
   const world = { house: new House(model, new HouseTime(patienceMs), log), model };
   const told: { index: number; text: string }[] = [];

@@ -13,7 +13,6 @@ import { settled } from '../fixtures/settled.ts';
 import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 
-const PATIENCE_MS = 180_000;
 const ALBUM = { artist: 'Radiohead', album: 'OK Computer', year: 1997 };
 const UNKNOWN = 'A song that nobody has recorded';
 /** The files hold only a tone. Their lengths are the real ones, because both lookups compare them. */
@@ -25,8 +24,7 @@ const SONGS = [
   { track: 12, title: 'The Tourist', seconds: 325 },
 ];
 
-t.setTimeout(2 * PATIENCE_MS);
-t.test('the real services provide lyrics and a cover', { timeout: 2 * PATIENCE_MS }, async (t) => {
+t.test('the real services provide lyrics and a cover', async (t) => {
   const folders = await home(t);
   for (const { track, title, seconds } of SONGS) {
     const file = flac({ seconds, frequency: 100 * track, tags: { ...ALBUM, title, track } });
@@ -48,7 +46,6 @@ t.test('the real services provide lyrics and a cover', { timeout: 2 * PATIENCE_M
 
   const { value: album } = await until(
     'the album has a cover',
-    PATIENCE_MS,
     async () => ((await (await get('albums')).json()) as AlbumsJson).albums[0],
     (listed) => listed?.coverSource === 'coverArtArchive',
   );

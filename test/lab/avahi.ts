@@ -4,7 +4,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Machine } from './machine.ts';
 import { installed } from './world.ts';
-import { PATIENCE_MS } from './patience.ts';
 
 // A bus without the system's policies and service files: whoever is on this host may own and call what they like.
 const BUS = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
@@ -57,9 +56,9 @@ export async function startAvahi(machine: Machine): Promise<void> {
     await machine.run('mount', ['--bind', file, `/etc/${name}`]);
   }
   const dbus = machine.spawn('dbus-daemon', [`--config-file=${bus}`, '--nofork', '--nopidfile', '--print-address'], { name: 'dbus' });
-  await dbus.line((line) => line.startsWith('unix:'), { what: 'system bus', timeoutMs: PATIENCE_MS });
+  await dbus.line((line) => line.startsWith('unix:'), { what: 'system bus' });
   const avahi = machine.spawn('avahi-daemon', ['--no-drop-root', '--no-chroot', '--no-rlimits', '--file', daemon], { name: 'avahi' });
-  await avahi.line((line) => line.includes('Server startup complete'), { what: 'Avahi', timeoutMs: PATIENCE_MS });
+  await avahi.line((line) => line.includes('Server startup complete'), { what: 'Avahi' });
 }
 
 // Avahi writes what is no letter or digit as \\ and three decimal digits, byte by byte.

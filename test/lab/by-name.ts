@@ -1,7 +1,6 @@
 // What somebody sees who opens a name again and again, on a host without a peer.
 import { extname, join } from 'node:path';
 import type { Host } from './lab.ts';
-import { PATIENCE_MS } from './patience.ts';
 import type { Running } from './running.ts';
 import { until } from './until.ts';
 
@@ -33,7 +32,7 @@ export class NamePoll {
 
   /** Waits until an attempt that began at that time or later has ended. */
   async reach(at: number): Promise<void> {
-    await until('the name is opened again', PATIENCE_MS, () => this.since(at), (all) => all.length > 0);
+    await until('the name is opened again', () => this.since(at), (all) => all.length > 0);
   }
 
   async stop(): Promise<void> {

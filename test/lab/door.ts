@@ -2,7 +2,6 @@
 // both see, on to the port. No switch is passed, so no loss and no cut cable is in the way.
 import { join } from 'node:path';
 import type { Host } from './lab.ts';
-import { PATIENCE_MS } from './patience.ts';
 
 const DOOR = `
   const net = require('node:net');
@@ -17,6 +16,6 @@ const DOOR = `
 export async function openDoor(host: Host, { port, name }: { readonly port: number; readonly name: string }): Promise<string> {
   const socket = join(host.directory, name);
   const door = host.spawn(process.execPath, ['-e', DOOR, socket, String(port)], { name });
-  await door.line((line) => line === 'open', { what: name, timeoutMs: PATIENCE_MS });
+  await door.line((line) => line === 'open', { what: name });
   return socket;
 }

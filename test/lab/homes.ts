@@ -28,7 +28,7 @@ export function startPrivatePeer(host: Host, options: Pick<StartOptions, 'args' 
 }
 
 /** Waits until the peers of one LAN agree on a coordinator and a gateway among themselves. */
-export async function holdersAmong(peers: readonly Peer[], withinMs: number): Promise<Holders> {
+export async function holdersAmong(peers: readonly Peer[]): Promise<Holders> {
   const viewOf = async (peer: Peer): Promise<{ [role in keyof Holders]: Peer | undefined }> => {
     const { coordinator, roles } = await status(peer);
     return {
@@ -39,7 +39,6 @@ export async function holdersAmong(peers: readonly Peer[], withinMs: number): Pr
   let views: Partial<Record<keyof Holders, Peer | undefined>>[] = [];
   await until(
     `${peers.map(({ name }) => name).join(', ')} agree on a coordinator and a gateway among themselves`,
-    withinMs,
     async () => {
       views = await Promise.all(peers.map(viewOf));
       return views.map(({ coordinator, gateway }) => [coordinator?.name, gateway?.name]);
@@ -59,7 +58,6 @@ export const namesOf = ({ coordinator, gateway }: Holders): { [role in keyof Hol
 export async function nameLeadsTo(
   sites: Sites,
   { phone, gateway }: { readonly phone: Host; readonly gateway: Peer },
-  withinMs: number,
 ): Promise<number> {
   const resolve = async (): Promise<string[]> => {
     const { stdout } = await phone.exec(process.execPath, [ASK_PLAINLY, NAME, MDNS], { timeoutMs: ANSWER_MS });
@@ -68,5 +66,5 @@ export async function nameLeadsTo(
   };
   const address = sites.lanAddress(gateway.host);
   const claim = `${NAME} is ${gateway.name} at ${address}`;
-  return (await until(claim, withinMs, resolve, (addresses) => addresses.join() === address)).ms;
+  return (await until(claim, resolve, (addresses) => addresses.join() === address)).ms;
 }

@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { hold, Machine } from './machine.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { CAPTURE_PROGRAM, RELAY_PROGRAM } from './raw-frames.ts';
 import { type Block, type Direction, NO_RULES, type Rules, ruleset } from './rules.ts';
 import type { Running } from './running.ts';
@@ -208,14 +207,14 @@ export class Lab {
     const args = ['-c', RELAY_PROGRAM, plug, relayed, String(ms), String(jitterMs)];
     const relay = this.#switch.spawn('python3', args, { name: `delay-${host.name}` });
     this.#relays.set(host, relay);
-    await relay.line((line) => line === 'ready', { what: 'relay', timeoutMs: PATIENCE_MS });
+    await relay.line((line) => line === 'ready', { what: 'relay' });
   }
 
   /** Records what passes a host's interface, or the switch. @returns ends the recording; the file is whole then */
   async capture(where: Host | 'switch', file: string): Promise<() => Promise<void>> {
     const [machine, device] = where === 'switch' ? [this.#switch, BRIDGE] : [where, 'eth0'];
     const recorder = machine.spawn('python3', ['-c', CAPTURE_PROGRAM, device, file], { name: 'capture' });
-    await recorder.line((line) => line === 'ready', { what: 'capture', timeoutMs: PATIENCE_MS });
+    await recorder.line((line) => line === 'ready', { what: 'capture' });
     return async () => {
       await recorder.kill('SIGTERM');
     };

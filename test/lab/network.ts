@@ -27,11 +27,10 @@ export const startAll = (
 export const killAll = (peers: readonly Peer[]): Promise<unknown> => Promise.all(peers.map(({ process }) => process.kill('SIGKILL')));
 
 /** Waits until each peer sees every other alive. @returns milliseconds */
-export async function meet(peers: readonly Peer[], withinMs: number): Promise<number> {
+export async function meet(peers: readonly Peer[], withinMs = PATIENCE_MS): Promise<number> {
   const everybody = peers.map(({ id }) => id);
   const { ms } = await until(
     `each of ${peers.length} peers sees all others alive`,
-    withinMs,
     () =>
       Promise.all(
         peers.map(async (peer) => {
@@ -40,7 +39,7 @@ export async function meet(peers: readonly Peer[], withinMs: number): Promise<nu
           return { peer: peer.name, missing, strangers: alive.filter((id) => !everybody.includes(id)) };
         }),
       ),
-    (views) => views.every(({ missing, strangers }) => missing.length === 0 && strangers.length === 0),
+    (views) => views.every(({ missing, strangers }) => missing.length === 0 && strangers.length === 0), withinMs,
   );
   return ms;
 }
@@ -63,10 +62,9 @@ async function encodingsOn(peer: Peer): Promise<Song[]> {
 
 /** Waits until all peers have read their folders and find the same songs, at least `files` files of them. While one still reads,
  *  all may well agree on what there is without its music. @returns the songs */
-export async function agree(peers: readonly Peer[], files: number, withinMs: number): Promise<{ readonly songs: Song[]; readonly ms: number }> {
+export async function agree(peers: readonly Peer[], files: number): Promise<{ readonly songs: Song[]; readonly ms: number }> {
   const { value, ms } = await until(
     `all peers find the same songs, of at least ${files} files`,
-    withinMs,
     () =>
       Promise.all(
         peers.map(async (peer) => {
@@ -96,7 +94,7 @@ export interface Played {
 }
 
 /** Plays each file of each song on a peer that lacks the song, and compares it with the originals. */
-export async function playAll(peers: readonly Peer[], songs: readonly Song[], originals: readonly Original[], timeoutMs: number): Promise<Played[]> {
+export async function playAll(peers: readonly Peer[], songs: readonly Song[], originals: readonly Original[]): Promise<Played[]> {
   const known = new Set(originals.map(({ sha256 }) => sha256));
   const played: Played[] = [];
   const tasks = songs.flatMap((song) => song.files.map((file) => ({ song, file: file.id })));
@@ -109,7 +107,7 @@ export async function playAll(peers: readonly Peer[], songs: readonly Song[], or
       const start = performance.now();
       const since = (): number => Math.round(performance.now() - start);
       try {
-        const { status, complete, bytes } = await fetchOriginal(on, song.id, { file, timeoutMs });
+        const { status, complete, bytes } = await fetchOriginal(on, song.id, { file, timeoutMs: PATIENCE_MS });
         if (!complete) throw new Error(`${on.name} gave ${status}, and ${bytes.byteLength} bytes; it said:\n${on.process.tail()}`);
         const hash = sha256(bytes);
         played.push({ song, on, ms: since(), sha256: hash, ...(!known.has(hash) && { failure: `${song.title}: not the bytes of any original` }) });
@@ -130,13 +128,13 @@ export async function claimWhole(
 ): Promise<void> {
   const start = performance.now();
   const passed = (): number => Math.round(performance.now() - start);
-  t.comment(`met after ${await meet(peers, PATIENCE_MS)} ms`);
-  const { songs } = await agree(peers, originals.filter(({ playable }) => playable).length, PATIENCE_MS);
+  t.comment(`met after ${await meet(peers)} ms`);
+  const { songs } = await agree(peers, originals.filter(({ playable }) => playable).length);
   t.comment(`found the same after ${passed()} ms`);
   for (const { name, track } of originals) {
     if (track !== undefined) t.ok(songs.some((song) => isOf(song, track)), `the catalog shows the tags of ${name}`);
   }
-  const played = await playAll(peers, songs, originals, PATIENCE_MS);
+  const played = await playAll(peers, songs, originals);
   const times = played.map(({ ms }) => ms).sort((a, b) => a - b);
   t.comment(`played ${played.length} files after ${passed()} ms, each in ${times[times.length >> 1]} ms (median) to ${times.at(-1)} ms`);
   const outputs = new Set(played.map(({ sha256 }) => sha256));

@@ -1,17 +1,13 @@
 // The pace of real peers, read from their logs so that looking at it can't change it.
 import type { Pace } from '../../lib/pace.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { eventsOf, type Peer } from './peers.ts';
 import { until } from './until.ts';
-
-/** The minute after the last reason comes on top of the usual patience. */
-const REST_MS = PATIENCE_MS + 60_000;
 
 export const paceOf = (peer: Peer): Pace => eventsOf<{ readonly pace: Pace }>(peer, 'pace').at(-1)?.pace ?? 'active';
 
 /** Waits until all these peers are resting. @returns milliseconds */
 export async function rest(peers: readonly Peer[]): Promise<number> {
   const paces = (): Pace[] => peers.map(paceOf);
-  const { ms } = await until('the house rests', REST_MS, paces, (all) => !all.includes('active'));
+  const { ms } = await until('the house rests', paces, (all) => !all.includes('active'));
   return ms;
 }

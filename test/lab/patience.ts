@@ -1,9 +1,7 @@
-// The lab shares its computer with other tests, so it has no deadlines. These timeouts only end what hangs.
+// Tests set no time limits of their own, because they share the computer. Every wait uses this one, from the runner.
 import type { Millis } from '../../lib/time.ts';
-import { timeLimit } from '../fixtures/effort.ts';
+import { limitsOf } from '../../scripts/test-runner/limits.ts';
+import { isLong } from '../fixtures/effort.ts';
 
-/** For one wait. When it expires, the logs of the lab's processes are printed. */
-export const PATIENCE_MS: Millis = timeLimit({ short: 120_000, long: 600_000 });
-
-/** For a whole file. */
-export const TEST_MS: Millis = timeLimit({ short: 900_000, long: 7_200_000 });
+/** It only ends a wait that hangs, early enough for the test to report what it saw last. */
+export const PATIENCE_MS: Millis = limitsOf(isLong).waitSeconds * 1_000;

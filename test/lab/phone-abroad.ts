@@ -10,7 +10,6 @@ import { isLoud, openBrowser, openPage, takeHeard } from './browser.ts';
 import { boundKernelBuffers } from './ear.ts';
 import type { Host } from './lab.ts';
 import { musicFolder } from './music.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { apiOf, NO_COPIES, type Peer, programMissing, startPeer, status } from './peers.ts';
 import { Sites } from './sites.ts';
 import { until } from './until.ts';
@@ -55,7 +54,6 @@ export async function openPhoneAbroad(t: Test, name: string) {
   const areReady = (): Promise<unknown> =>
     until(
       'both computers have the song and see each other',
-      PATIENCE_MS,
       () => Promise.all(home.map((host) => status(peerOn(host)).catch(() => undefined))),
       (all) => all.every((one) => one?.catalog.songs === 1 && one.members.some(({ state }) => state === 'alive')),
     );
@@ -84,7 +82,6 @@ export async function openPhoneAbroad(t: Test, name: string) {
     await areReady();
     await until(
       'both know Anna',
-      PATIENCE_MS,
       () => second.get<readonly unknown[]>('/api/users').catch(() => []),
       ({ length }) => length > 0,
     );
@@ -97,7 +94,6 @@ export async function openPhoneAbroad(t: Test, name: string) {
     const page = await openPage(browser, PHONE);
     await until(
       'the page opens',
-      PATIENCE_MS,
       () => page.goto(url),
       (answer) => answer?.ok() === true,
     );
@@ -118,7 +114,6 @@ export async function openPhoneAbroad(t: Test, name: string) {
     const fallback = urlOf(sites.tunnelAddress(other));
     const { value: listed } = await until(
       'the page knows the other computer, which accepts its origin',
-      PATIENCE_MS,
       () =>
         page.evaluate<string[]>(`fetch('${fallback}/api/session').then(
           () => JSON.parse(sessionStorage.getItem('machines') ?? '[]').map(({ url }) => url), () => [])`),
@@ -136,9 +131,9 @@ export async function openPhoneAbroad(t: Test, name: string) {
     await sites.lab.rate(phone, SLOW);
     await page.getByRole('link', { name: 'One Tone' }).first().tap();
     await page.locator('main').getByRole('button', { name: /^Play/ }).first().tap();
-    await until('it plays', PATIENCE_MS, () => isLoud(page), Boolean);
+    await until('it plays', () => isLoud(page), Boolean);
     const positionSeconds = async (): Promise<number> => Number(await page.locator('.seek input').first().inputValue());
-    await until('it has played for a while', PATIENCE_MS, positionSeconds, (seconds) => seconds >= 3);
+    await until('it has played for a while', positionSeconds, (seconds) => seconds >= 3);
     await takeHeard(page);
 
     const resumed = page.waitForResponse(
@@ -148,7 +143,7 @@ export async function openPhoneAbroad(t: Test, name: string) {
     await resumed;
     // By then the page has played more than it can have loaded before the kill.
     const end = 3 * (await positionSeconds()) + 3;
-    await until('it keeps playing', PATIENCE_MS, positionSeconds, (seconds) => seconds >= end);
+    await until('it keeps playing', positionSeconds, (seconds) => seconds >= end);
     const { silentMs } = await takeHeard(page);
     await sites.lab.rate(phone, 'off');
 

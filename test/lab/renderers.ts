@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { type Passage, Transcript } from './coded-album.ts';
 import { curl } from './curl.ts';
 import type { Host } from './lab.ts';
-import { PATIENCE_MS } from './patience.ts';
 import type { Running } from './running.ts';
 import { SoundCard } from './sound-card.ts';
 import { until } from './until.ts';
@@ -64,7 +63,7 @@ export class LabRenderer {
   /** Starts a renderer and records it until `close`. */
   static async start(kind: RendererKind, host: Host, name: string): Promise<LabRenderer> {
     const renderer = new LabRenderer(kind, host, name, await SoundCard.start(join(host.directory, 'card')));
-    await until('D-Bus is running', PATIENCE_MS, () => existsSync(join(host.directory, 'bus')), Boolean);
+    await until('D-Bus is running', () => existsSync(join(host.directory, 'bus')), Boolean);
     // GStreamer leaves its volume to PulseAudio, which resets it for each new stream. With this module, a volume that
     // was set during playback lasts.
     await host.exec('pactl', ['load-module', 'module-stream-restore'], { env: renderer.#env });
@@ -84,11 +83,11 @@ export class LabRenderer {
     await this.host.run('nft', ['-f', '-'], DELAY_CONNECTIONS);
     this.#process = this.host.spawn(this.kind, argv, { name: this.kind, env: this.#env });
     const isReady = (output: string): boolean => this.kind !== 'gmediarender' || output.includes('Ready for rendering');
-    await until(`${this.kind} has started`, PATIENCE_MS, () => this.process.tail(), isReady);
+    await until(`${this.kind} has started`, () => this.process.tail(), isReady);
     await this.host.run('nft', ['delete', 'table', 'inet', 'starting']);
     const state = (): Promise<string> =>
       this.state().catch((error: Error) => `${error.message}\n${this.process.tail()}`);
-    await until(`${this.kind} responds`, PATIENCE_MS, state, (now) => /^[A-Z_]+$/.test(now));
+    await until(`${this.kind} responds`, state, (now) => /^[A-Z_]+$/.test(now));
   }
 
   close(): void {
@@ -100,7 +99,7 @@ export class LabRenderer {
     const fits = (passage: Passage): boolean =>
       passage.startMs >= sinceMs && passage.endMs - passage.startMs >= 1_000 && holds(passage);
     const passages = (): Passage[] => this.transcript.passages(sinceMs);
-    const { value } = await until(`${this.name}: ${claim}`, PATIENCE_MS, passages, (all) => all.some(fits));
+    const { value } = await until(`${this.name}: ${claim}`, passages, (all) => all.some(fits));
     return value.find(fits) as Passage;
   }
 
@@ -109,14 +108,14 @@ export class LabRenderer {
     const { nowMs } = this.transcript;
     const goesOn = ({ startMs, endMs }: Passage): boolean => endMs - Math.max(startMs, nowMs) >= 1_000;
     const passages = (): Passage[] => this.transcript.passages(nowMs);
-    await until(`${this.name} is playing`, PATIENCE_MS, passages, (all) => all.some(goesOn));
+    await until(`${this.name} is playing`, passages, (all) => all.some(goesOn));
   }
 
   /** Waits for silence. @returns the last passage before it */
   async silence(): Promise<Passage> {
     const last = (): Passage | undefined => this.transcript.passages().at(-1);
     const isSilent = (passage?: Passage): boolean => this.transcript.nowMs - (passage?.endMs ?? 0) >= SILENT_MS;
-    return (await until(`${this.name} is silent`, PATIENCE_MS, last, isSilent)).value as Passage;
+    return (await until(`${this.name} is silent`, last, isSilent)).value as Passage;
   }
 
   // The device's own buttons and display. These requests never leave its host.

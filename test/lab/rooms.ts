@@ -13,7 +13,6 @@ import { Api } from './api.ts';
 import { openBrowser, openPage, takeHeard } from './browser.ts';
 import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { type Peer, startPeer } from './peers.ts';
 import { hurry, RATE, type Recording, SoundCard } from './sound-card.ts';
 import { until } from './until.ts';
@@ -81,7 +80,6 @@ export async function openRooms(
   const apiOf = (host: Host): Api => apis.get(host) as Api;
   await until(
     'somebody coordinates and is the gateway',
-    PATIENCE_MS,
     () => apiOf(servers[0] as Host).status(),
     ({ coordinator, roles, members }) => coordinator !== null && roles.gateway !== null && members.length === count - 1,
   );
@@ -103,12 +101,7 @@ export async function openRooms(
   // The first page comes from the machine where the music begins, and the others from those that hold roles.
   for (const [i, page] of pages.entries()) await page.goto(urlOf(i === 0 ? beginning : (holders.at(-i) ?? beginning)));
   const devices = (): Promise<readonly DeviceJson[]> => survivor.get('/api/devices');
-  const { value: all } = await until(
-    'all devices are on',
-    PATIENCE_MS,
-    devices,
-    (on) => on.length === loud + rooms.length,
-  );
+  const { value: all } = await until('all devices are on', devices, (on) => on.length === loud + rooms.length);
   const isAtDesk = ({ type, machine }: DeviceJson): boolean => type !== 'speaker' && machine === beginning;
 
   /** Listens to all rooms while something happens. */
@@ -151,7 +144,7 @@ export async function openRooms(
       await kill('coordinator', coordinator?.id ?? '');
       const isLiving = (id: string | null): boolean => id !== null && !dead.has(id);
       const gateway = async (): Promise<string | null> => (await survivor.status()).roles.gateway;
-      const { value: next } = await until('there is a gateway', PATIENCE_MS, gateway, isLiving);
+      const { value: next } = await until('there is a gateway', gateway, isLiving);
       await kill('gateway', next as string);
       await kill('machine where it began', beginning);
     },

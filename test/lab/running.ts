@@ -2,6 +2,7 @@
 // tests, so that a test awaits the line that it needs instead of sleeping.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
+import { PATIENCE_MS } from './patience.ts';
 
 export interface Exit {
   readonly code: number | null;
@@ -96,14 +97,14 @@ export class Running {
   }
 
   /** The first line, printed before or after now, that `accept` agrees to. Rejects after `timeoutMs`, or when the process ends before. */
-  line(accept: (line: string) => boolean, options: { readonly what: string; readonly timeoutMs: number }): Promise<string> {
+  line(accept: (line: string) => boolean, { what, timeoutMs = PATIENCE_MS }: { readonly what: string; readonly timeoutMs?: number }): Promise<string> {
     const known = this.#lines.find(accept);
     if (known !== undefined) return Promise.resolve(known);
     return new Promise((resolve, reject) => {
       const fail = (why: string): void => {
         this.#waiters.delete(waiter);
         clearTimeout(timer);
-        reject(new Error(`${this.what}: no ${options.what} ${why}; its last lines:\n${this.tail()}`));
+        reject(new Error(`${this.what}: no ${what} ${why}; its last lines:\n${this.tail()}`));
       };
       const waiter: Waiter = {
         accept,
@@ -115,8 +116,8 @@ export class Running {
       };
       const timer = setTimeout(() => {
         printLogs();
-        fail(`within ${options.timeoutMs} ms`);
-      }, options.timeoutMs);
+        fail(`within ${timeoutMs} ms`);
+      }, timeoutMs);
       this.#waiters.add(waiter);
       void this.exit.then(({ code, signal }) => {
         if (this.#waiters.has(waiter)) fail(`before it ended with ${signal ?? code}`);
@@ -125,7 +126,7 @@ export class Running {
   }
 
   /** The first line that is a JSON object with this `event`. */
-  async event(name: string, timeoutMs: number): Promise<Json> {
+  async event(name: string, timeoutMs = PATIENCE_MS): Promise<Json> {
     const line = await this.line((candidate) => parse(candidate)?.['event'] === name, { what: `event '${name}'`, timeoutMs });
     return parse(line) as Json;
   }

@@ -2,7 +2,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from './lab.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { until } from './until.ts';
 import { installed } from './world.ts';
 
@@ -20,7 +19,7 @@ export async function mountShare(host: Host, source: string) {
     if (bindfs.ended) throw new Error(`bindfs failed: ${bindfs.tail()}`);
     return (await host.exec('mountpoint', [path])).code === 0;
   };
-  await until('the share is mounted', PATIENCE_MS, isMounted, Boolean);
+  await until('the share is mounted', isMounted, Boolean);
   return {
     path,
     suspend: () => void process.kill(bindfs.pid, 'SIGSTOP'),

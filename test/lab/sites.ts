@@ -237,7 +237,6 @@ export class Sites {
     const settings = `[Interface]\nPrivateKey = ${keys.privateKey}\nListenPort = ${portOf(host)}\n`;
     await until(
       `WireGuard starts on ${host.name}`,
-      PATIENCE_MS,
       () => host.exec('sh', ['-c', `cat | wg setconf ${TUNNEL} /dev/stdin`], { input: settings }),
       ({ code }) => code === 0,
     );

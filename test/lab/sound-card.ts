@@ -9,7 +9,6 @@ import { until } from './until.ts';
 
 export const RATE = 44_100;
 const CHANNELS = ['front-left', 'front-right'] as const;
-const START_MS = 10_000;
 /** Samples are played and recorded in blocks of whole microseconds. With others, the card would run too fast. */
 const BLOCK_MS = 10;
 /** Span in which the clock of the card does not drift. */
@@ -83,7 +82,7 @@ export class SoundCard {
     const card = new SoundCard(folder);
     const look = async (): Promise<number | null> =>
       spawnSync('pactl', ['--server', card.#server, 'info'], { env: card.#env }).status;
-    await until('the sound card is there', START_MS, look, (status) => status === 0);
+    await until('the sound card is there', look, (status) => status === 0);
     return card;
   }
 

@@ -7,7 +7,6 @@ import { type CodedSong, writeCodedAlbum } from './coded-album.ts';
 import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
 import { agree, meet } from './network.ts';
-import { PATIENCE_MS } from './patience.ts';
 import { apiOf, type Peer, type StartOptions, startPeer } from './peers.ts';
 import { LabRenderer, type RendererKind } from './renderers.ts';
 import { until } from './until.ts';
@@ -52,8 +51,8 @@ export class SpeakerHouse {
     );
     try {
       house.peers = await Promise.all(computers.map((host) => startComputer(host, start)));
-      await meet(house.peers, PATIENCE_MS);
-      const found = (await agree(house.peers, songs.length, PATIENCE_MS)).songs;
+      await meet(house.peers);
+      const found = (await agree(house.peers, songs.length)).songs;
       house.songIds = songs.map(
         ({ number }) => found.find(({ title }) => title.startsWith(`Song ${number} `))?.id ?? '',
       );
@@ -118,7 +117,7 @@ export class Speaker {
   }
 
   async find(): Promise<void> {
-    const { value } = await until(`${this.renderer.name} is listed`, PATIENCE_MS, () => this.device(), Boolean);
+    const { value } = await until(`${this.renderer.name} is listed`, () => this.device(), Boolean);
     this.id = (value as DeviceJson).id;
   }
 
@@ -134,7 +133,7 @@ export class Speaker {
 
   async queueBecomes(claim: string, holds: (queue: QueueJson) => boolean): Promise<QueueJson> {
     const read = (): Promise<QueueJson | undefined> => this.queue();
-    return (await until(claim, PATIENCE_MS, read, (queue) => queue !== undefined && holds(queue))).value as QueueJson;
+    return (await until(claim, read, (queue) => queue !== undefined && holds(queue))).value as QueueJson;
   }
 
   /** Changes the person's queue. @returns the time in the recording just before the request */

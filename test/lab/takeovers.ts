@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Passage } from './coded-album.ts';
 import { meet } from './network.ts';
-import { PATIENCE_MS } from './patience.ts';
 import type { Peer } from './peers.ts';
 import type { Speaker, SpeakerHouse } from './speaker-house.ts';
 import { until } from './until.ts';
@@ -32,7 +31,7 @@ export async function loseDriver(house: SpeakerHouse, speaker: Speaker, fault: F
   const watch = async (ms: number): Promise<void> => {
     for (const endMs = speaker.nowMs + ms; speaker.nowMs < endMs; await sleep(250)) await driver();
   };
-  const { value: name } = await until('a computer drives the speaker', PATIENCE_MS, driver, Boolean);
+  const { value: name } = await until('a computer drives the speaker', driver, Boolean);
   const victim = house.peers.find((peer) => peer.name === name) as Peer;
   house.avoid(victim);
   const others = house.peers.filter((peer) => peer !== victim).map(({ host }) => host);
@@ -45,14 +44,14 @@ export async function loseDriver(house: SpeakerHouse, speaker: Speaker, fault: F
   // A partitioned driver still reaches the device, so either side may end up with it.
   if (fault === 'partition') await watch(3 * WATCH_MS);
   else {
-    await until('another computer takes over', PATIENCE_MS, driver, (now) => now !== undefined && now !== name);
+    await until('another computer takes over', driver, (now) => now !== undefined && now !== name);
     await renderer.stillPlays();
   }
 
   if (fault === 'cable') await lab.cable(victim.host, 'up');
   else if (fault === 'partition') await lab.heal();
   else await house.restart(victim);
-  await meet(house.peers, PATIENCE_MS);
+  await meet(house.peers);
   await watch(WATCH_MS);
   await renderer.stillPlays();
   return { passages: renderer.transcript.passages(sinceMs), drivers };

@@ -1,22 +1,20 @@
 // What becomes true after a while is awaited by asking again. When it does not, the message has what was seen last.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { PATIENCE_MS } from './patience.ts';
 import { printLogs } from './running.ts';
-
-/** Only there to catch hangs: two cores may be busy with other tests. */
-export const SOON_MS = 30_000;
 
 const PAUSE_MS = 150;
 const SEEN_CHARACTERS_MAX = 4000;
 
 /**
- * Reads until `holds` agrees. @param withinMs counts to the start of the last reading
+ * Reads until `holds` agrees. @param withinMs for benchmarks only; counts to the start of the last reading
  * @returns the value, and how long it took
  */
 export async function until<T>(
   claim: string,
-  withinMs: number,
   read: () => T | Promise<T>,
   holds: (value: T) => boolean,
+  withinMs = PATIENCE_MS,
 ): Promise<{ readonly value: T; readonly ms: number }> {
   const start = performance.now();
   for (let readings = 1; ; readings += 1) {

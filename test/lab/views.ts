@@ -41,10 +41,9 @@ export async function viewOf(api: Api, profiles: readonly string[]): Promise<Vie
 }
 
 /** Waits until all digests are equal. @returns milliseconds */
-export async function sameDigest(peers: readonly Api[], withinMs: number): Promise<number> {
+export async function sameDigest(peers: readonly Api[]): Promise<number> {
   const { ms } = await until(
     `${peers.length} peers have one digest`,
-    withinMs,
     async () => Object.fromEntries(await Promise.all(peers.map(async (peer) => [peer.host.name, await peer.digest().catch(String)] as const))),
     (digests) => new Set(Object.values(digests)).size === 1,
   );

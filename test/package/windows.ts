@@ -6,14 +6,13 @@ import { skip } from '../lab/world.ts'; // Before tap, because it runs this file
 import { join } from 'node:path';
 import t from 'tap';
 import { unpackedFolder } from './parts/downloads.ts';
-import { commandLine, createLab, joinAndPlay, TEST_MS } from './parts/join-and-play.ts';
+import { commandLine, createLab, joinAndPlay } from './parts/join-and-play.ts';
 import { startWine, windowsPath as path } from './parts/wine.ts';
 
 const folder = unpackedFolder(scratch, 'windows-x64');
 const launcher = path(join(folder, 'spotify-peer.cmd'));
 
-t.setTimeout(TEST_MS);
-t.test('the Windows zip joins a Linux peer and plays', { skip, timeout: TEST_MS }, async (t) => {
+t.test('the Windows zip joins a Linux peer and plays', { skip }, async (t) => {
   const lab = await createLab(t);
   const host = lab.host(2);
   const { env } = await startWine(host, scratch);

@@ -1,7 +1,6 @@
 // Registers tests of the web app. The tests of a process share one Chromium, but each has its own windows and peers.
 import type { Browser } from 'playwright-core';
 import tap, { type Test } from 'tap';
-import { timeLimit } from '../../fixtures/effort.ts';
 import { openBrowser, shell, withChromium } from '../engine-parts/browser.ts';
 // The labels load asynchronously. Unless every part waits for them, tap may end before the later parts add their tests.
 import './labels.ts';
@@ -11,7 +10,6 @@ const LOOPBACK = /^(127\.0\.0\.1|\w+\.localhost):\d+$/;
 
 let browser: Browser | undefined;
 
-tap.setTimeout(timeLimit({ short: 900_000, long: 1_800_000 }));
 tap.teardown(() => browser?.close());
 
 /** The test also fails if a page logs an error that it did not expect, or sends a request to another computer. */

@@ -1,6 +1,5 @@
 // Someone who listens to a book in the web app.
 import type { Page } from 'playwright-core';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { labels } from './labels.ts';
 import { becomesTrue, secondOf } from './visitor.ts';
@@ -28,7 +27,6 @@ export const seekTo = (page: Page, second: number): Promise<void> =>
 export const isNear = (page: Page, second: number): Promise<unknown> =>
   until(
     `the player is at second ${second}`,
-    SOON_MS,
     () => secondOf(page),
     (now) => now >= second && now < second + 10,
   );

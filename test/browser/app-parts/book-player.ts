@@ -6,7 +6,7 @@ import { fill, type Files } from '../../fixtures/backups/backup-disks.ts';
 import { manyFileBook, MANY_FILE_BOOK, ONE_FILE_BOOK, oneFileBook, PARTS } from '../../fixtures/music/book-files.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import * as book from './book-listener.ts';
@@ -32,7 +32,7 @@ async function openBook(t: Test, watch: Watch, name: string, files: Files) {
 
   const api = new Listener(peer.httpUrl, where);
   const queueBecomes = (claim: string, holds: (queue: any) => boolean): Promise<unknown> =>
-    until(claim, SOON_MS, async () => (await api.get('queues'))[0] ?? {}, holds);
+    until(claim, async () => (await api.get('queues'))[0] ?? {}, holds);
   return { peer, where, api, page, pageOf, queueBecomes };
 }
 
@@ -77,7 +77,7 @@ appTest('a book in one file', async (t, watch) => {
   await t.test('Undo restores the place that was listened to, and its bookmark', async (t) => {
     const bookmark = async (): Promise<number> => (await api.get('bookmarks?profile=Anna')).bookmarks[0]?.resumeMs;
     const bookmarkBecomes = (second: number): Promise<unknown> =>
-      until(`the bookmark is at second ${second}`, SOON_MS, bookmark, (ms) => ms === second * 1_000);
+      until(`the bookmark is at second ${second}`, bookmark, (ms) => ms === second * 1_000);
     // The steps so far count as one search, until something has been listened to.
     await book.seekTo(page, 150);
     await bookmarkBecomes(150);
@@ -241,5 +241,5 @@ appTest('a book whose disk is unplugged stays at its place', async (t, watch) =>
 
   t.equal(await secondOf(page), 20);
   const isAtPlace = ([queue]: any[]): boolean => queue?.index === 2 && queue.positionMs === 20_000 && !queue.playing;
-  await until('the queue stays there too', SOON_MS, () => api.get('queues'), isAtPlace);
+  await until('the queue stays there too', () => api.get('queues'), isAtPlace);
 });

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { logInWithForm } from './login.ts';
@@ -63,7 +63,6 @@ appTest('the link to join a private house leads to how to get the computer’s l
   await page.locator('.network-banner').getByRole('link').click();
   await until(
     'the command comes into view',
-    SOON_MS,
     () => page.locator('#logins code').boundingBox(),
     (box) => box !== null && box.y > 0 && box.y < PHONE.viewport.height * 0.8,
   );

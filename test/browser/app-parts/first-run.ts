@@ -9,7 +9,7 @@ import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { expand } from './sections.ts';
@@ -21,7 +21,6 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const hasSongs = (peer: Peer, songs: number) =>
   until(
     `${songs} songs`,
-    SOON_MS,
     () => peer.core.status(),
     ({ catalog }) => catalog.songs === songs,
   );
@@ -29,7 +28,6 @@ const hasSongs = (peer: Peer, songs: number) =>
 const knowsOf = (page: Page, { httpPort }: Peer) =>
   until(
     'the page knows the other computer',
-    SOON_MS,
     () => page.evaluate("sessionStorage.getItem('machines')"),
     (machines) => String(machines).includes(`:${httpPort}`),
   );
@@ -161,7 +159,7 @@ appTest('a new computer offers to join the private network that it finds', async
   const cookie = (await other.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
   const session = () =>
     fetch(`${attic.httpUrl}/api/session`, { headers: { cookie } }).then((response) => response.text());
-  await until('attic accepts the login', SOON_MS, session, (text) => text.includes('Nora'));
+  await until('attic accepts the login', session, (text) => text.includes('Nora'));
   // The pages show a cover, which attic only has once it has copied the album.
   await settled(kitchen, attic);
   watch.expect(UNREACHABLE);
@@ -190,7 +188,7 @@ appTest(
     await page.locator('.player').getByRole('button', { name: 'Pause' }).first().click();
     await knowsOf(page, attic);
     const queues = () => fetch(`${attic.httpUrl}/api/queues`).then((response) => response.text());
-    await until('attic has the queue', SOON_MS, queues, (text) => text.includes(title));
+    await until('attic has the queue', queues, (text) => text.includes(title));
     watch.expect(UNREACHABLE);
     await kitchen.stop();
     await button(page, 'Open it on attic').click();

@@ -7,7 +7,7 @@ import type { Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
-import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 
@@ -29,7 +29,6 @@ async function startInTerminal(t: Test, data: string, args: readonly string[]): 
   child.stdout.setEncoding('utf8').on('data', (text: string) => (shown += text));
   await until(
     'the scan is over',
-    SOON_MS,
     () => shown,
     (text) => text.includes('1 song shared'),
   );

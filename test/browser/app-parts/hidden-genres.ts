@@ -1,5 +1,5 @@
 // Hiding a genre and an album in the web app.
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -31,7 +31,7 @@ appTest('a hidden genre stays out of a shuffled playlist, and its album still pl
         .join();
     };
     const expected = Object.keys(album.songs).sort().join();
-    await until(`only ${album.name} is queued`, SOON_MS, read, (titles) => titles === expected);
+    await until(`only ${album.name} is queued`, read, (titles) => titles === expected);
   };
 
   await page.getByRole('link', { name: /Folk/ }).first().click();
@@ -42,7 +42,7 @@ appTest('a hidden genre stays out of a shuffled playlist, and its album still pl
     await page.keyboard.press('Escape');
     return text;
   };
-  await until('the menu offers to unhide it', SOON_MS, readMenu, (text) => text === 'Unhide genre');
+  await until('the menu offers to unhide it', readMenu, (text) => text === 'Unhide genre');
   await page.locator(`a[href="/playlists/${playlist.id}"]`).first().click();
   await page.getByRole('heading', { name: 'Everything' }).waitFor();
   await shuffles(SALT);

@@ -6,7 +6,7 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 export const COVER = Buffer.from(
@@ -79,7 +79,6 @@ export async function machineWith(
 export const knowsSongs = (peer: Peer, count: number): Promise<unknown> =>
   until(
     `${peer.core.name} knows all songs`,
-    SOON_MS,
     () => songsOf(peer),
     ({ length }) => length === count,
   );

@@ -9,7 +9,7 @@ import {
 } from '../../../peer/user-data/accounts/account-records.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
@@ -29,7 +29,6 @@ appTest('going private ends with an owner, and the laptop joins without the join
   await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await until(
     'the laptop has the playlist',
-    SOON_MS,
     () => asMachine(laptop, '/api/playlists'),
     ({ json }) => json.length === 1,
   );
@@ -71,7 +70,6 @@ appTest('going private ends with an owner, and the laptop joins without the join
   ] as const) {
     await until(
       'each computer notices that the other has another key',
-      SOON_MS,
       () => peer.core.session(),
       ({ neighbours }) => neighbours.nearby.namesakes.length > 0,
     );
@@ -92,7 +90,6 @@ appTest('a computer that was off while the house went private offers to join on 
   await asMachine(kitchen, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await until(
     'the attic has the playlist',
-    SOON_MS,
     () => asMachine(before, '/api/playlists'),
     ({ json }) => json.length === 1,
   );

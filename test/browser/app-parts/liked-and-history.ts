@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
@@ -28,7 +28,6 @@ appTest('Liked Songs and listening history', async (t, watch) => {
   const lists = (titles: readonly string[]): Promise<unknown> =>
     until(
       `the page lists ${titles.join(', ')}`,
-      SOON_MS,
       () => page.locator('main .song-title').allTextContents(),
       (shown) => shown.join() === titles.join(),
     );

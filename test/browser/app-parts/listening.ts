@@ -4,7 +4,6 @@ import type { Request, Route } from 'playwright-core';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
@@ -107,7 +106,7 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
     const [machine] = (await asMachine(kitchen, '/api/house')).json;
     return machine?.listeners[0]?.song.title;
   };
-  await until('the house knows what plays now', SOON_MS, inHouse, (title) => title === 'Kettle');
+  await until('the house knows what plays now', inHouse, (title) => title === 'Kettle');
   await album('Salt Hours');
   await press('More options for Low Tide');
   await page.getByRole('menuitem', { name: 'Play next' }).click();
@@ -116,7 +115,7 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
   const isSaved = async (...titles: readonly string[]): Promise<void> => {
     await follow(...titles);
     const length = async (): Promise<number> => (await asMachine(kitchen, '/api/queues')).json[0]?.length;
-    await until('the edit is saved', SOON_MS, length, (songs) => songs === titles.length + 1);
+    await until('the edit is saved', length, (songs) => songs === titles.length + 1);
   };
   await isSaved('Low Tide', 'Blue Plates', 'Seven Spoons');
   await page.locator('.queue-next .song', { hasText: 'Blue Plates' }).hover();
@@ -172,7 +171,6 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
   await page.getByRole('slider', { name: 'Playback position' }).press('End');
   await until(
     'the song begins again',
-    SOON_MS,
     () => secondOf(page),
     (second) => second < 60,
   );
@@ -267,7 +265,7 @@ appTest('plays and skips are those of the listener, who never hears what they hi
   ] as const) {
     await page.getByRole('button', { name: 'More options for Harbour Light' }).click();
     await page.getByRole('menuitem', { name: item, exact: true }).click();
-    await until(`${count} songs are hidden`, SOON_MS, hidden, ({ songs }) => songs.length === count);
+    await until(`${count} songs are hidden`, hidden, ({ songs }) => songs.length === count);
     const row = page.locator('.song.away', { hasText: 'Harbour Light' });
     await row.waitFor({ state: count === 1 ? 'visible' : 'detached' });
   }
@@ -293,7 +291,7 @@ appTest('plays and skips are those of the listener, who never hears what they hi
     ...(await answerOf('/api/plays?profile=Clara')),
     ...(await playerOf(page)),
   });
-  const { value } = await until('two songs were heard', SOON_MS, heard, ({ total }) => total === 2);
+  const { value } = await until('two songs were heard', heard, ({ total }) => total === 2);
   t.same(value.plays.map(({ song, plays }: any) => `${song.title} ${plays}`).sort(), ['Ding 1', 'Dong 1']);
   const { profile } = profileNamed('Clara');
   const skipped = await kitchen.core.people(({ plays }) => [...plays.skipsOf(profile).keys()]);

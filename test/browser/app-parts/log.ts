@@ -7,7 +7,7 @@ import { isLong } from '../../fixtures/effort.ts';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { scriptLog } from '../../fixtures/parts/scripted-log.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums } from './house.ts';
@@ -67,7 +67,7 @@ appTest('new music is told once, and not again after a reload', async (t, watch)
     await addAlbums({ ...atticHome, music }, [{ name, artist: 'Ida Wren', songs: { [`${name} song`]: 1 } }]);
   };
   const known = (): Promise<string | null> => page.evaluate("localStorage.getItem('notices')");
-  await until('the page knows what was there before', SOON_MS, known, (text) => text !== null);
+  await until('the page knows what was there before', known, (text) => text !== null);
   await add('Rain');
   await notice('attic added Rain').waitFor();
   await page.reload();
@@ -89,7 +89,7 @@ if (isLong)
     for (let screens = 0; screens < 3; screens += 1) {
       const height = await heightOf();
       await page.evaluate('scrollTo(0, document.body.scrollHeight)');
-      await until('earlier events come', SOON_MS, heightOf, (now) => now > height);
+      await until('earlier events come', heightOf, (now) => now > height);
     }
     t.ok((await page.locator('.entry').count()) < 80);
     // Every second line is about Anna. So a list that moves by one line is noticed by its text or by its place.
@@ -99,6 +99,6 @@ if (isLong)
     const rows = await rowsOf();
     log.add(100_001, `play/cleo/${song}/${'f'.repeat(16)}`);
     core.emit('userData');
-    await until('the new event is there', SOON_MS, rowsOf, (now) => now > rows);
+    await until('the new event is there', rowsOf, (now) => now > rows);
     t.same(await read(), before, 'nothing moves while somebody reads');
   });

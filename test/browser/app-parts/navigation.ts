@@ -1,7 +1,7 @@
 // Tests that the navigation leaves most of the screen for music.
 import type { Locator, Page } from 'playwright-core';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -112,7 +112,7 @@ appTest('Home shows an album on one shelf only, and a phone’s queue has no hea
   const phone = await watch.visit(`${peer.httpUrl}/albums/${albumId}`, { name: 'Anna', device: PHONE });
   await phone.locator('.actions .lamp').tap();
   const recent = async () => (await asMachine(peer, '/api/history/recent?profile=Anna')).json.sources.length;
-  await until('the album was started', SOON_MS, recent, Boolean);
+  await until('the album was started', recent, Boolean);
   await go(phone, '/playing?view=queue');
   await phone.locator('.queue-next .song').first().waitFor();
   t.equal(await phone.locator('.queue .love:visible').count(), 0);

@@ -1,6 +1,6 @@
 // Network speakers in the device list, the player and Settings. They are only listed here; test/lab has real ones.
 import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
@@ -17,7 +17,6 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   const volumeChanges = (count: number): Promise<unknown> =>
     until(
       'the volume changes',
-      SOON_MS,
       async () => amplifier.volumes,
       ({ length }) => length >= count,
     );
@@ -55,7 +54,7 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   await button('Unhide Bedroom TV').waitFor({ state: 'detached' });
   await page.getByRole('switch', { name: 'Look for speakers', checked: true }).click();
   const isOn = (): Promise<boolean> => peer.core.people(({ devices }) => devices.findsNetworkSpeakers());
-  await until('discovery is off', SOON_MS, isOn, (on) => !on);
+  await until('discovery is off', isOn, (on) => !on);
 
   amplifier.update({ problem: 'another app has taken over this speaker', problemCode: 'taken' });
   await page.evaluate("localStorage.setItem('language', 'es')");

@@ -1,6 +1,6 @@
 // What to hear next: a radio that goes on and learns, mixes with their reasons, and who is learned from.
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum } from './house.ts';
@@ -28,7 +28,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await page.getByRole('menuitem', { name: 'Start radio' }).click();
   await current.getByText('Your starting point').waitFor();
   await shows(page, 'Hum 3');
-  const { value: first } = await until('songs wait', SOON_MS, titles, ({ length }) => length > 4);
+  const { value: first } = await until('songs wait', titles, ({ length }) => length > 4);
   await current.getByRole('button', { name: 'More options for Hum 3' }).click();
   await page.getByRole('menuitem', { name: 'Add to playlist' }).press('Escape');
   await next();
@@ -44,7 +44,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
     await current.locator('+ .song').waitFor();
     await next();
   }
-  const { value: later } = await until('more songs wait', SOON_MS, titles, ({ length }) => length > 7);
+  const { value: later } = await until('more songs wait', titles, ({ length }) => length > 7);
   t.ok(
     later.some((title) => !first.includes(title)),
     'it plays on past its first songs',
@@ -52,7 +52,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   // The page runs ahead of the peer, which chooses new songs after each skip. The pause arrives after all of them.
   await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
   const queues = () => peer.core.remote.queues();
-  await until('the radio is paused', SOON_MS, queues, ([queue]) => queue?.place.playing === false);
+  await until('the radio is paused', queues, ([queue]) => queue?.place.playing === false);
   const paused = await current.locator('.song-title').textContent();
   const notice = page.getByRole('status').getByText('New for you today');
   /** Opens the page again as if the last visit was long ago. */
@@ -62,7 +62,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
       await page.evaluate(`localStorage.setItem('${name}', '${JSON.stringify(value)}')`);
     await page.reload();
     const told = (): Promise<string> => page.evaluate("localStorage.getItem('mixes told')");
-    await until('the page has looked for mixes', SOON_MS, told, (days) => !days.includes('2000'));
+    await until('the page has looked for mixes', told, (days) => !days.includes('2000'));
   };
   await comeBack(['mixes']);
   t.equal(await notice.count(), 0, 'no notice of new mixes, if it is switched off');
@@ -81,7 +81,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await shows(page, title);
 
   const historyIs = (what: string, isSo: (history: any) => boolean): Promise<unknown> =>
-    until(what, SOON_MS, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
+    until(what, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
   await page.getByRole('switch', { name: 'Use my history for recommendations' }).click();
   await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
   const [song] = await songsOf(peer);

@@ -2,7 +2,6 @@
 import type { Peer } from '../../../peer/peer.ts';
 import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
 import { isLong } from '../../fixtures/effort.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, MARKUP, ODD, SALT, WINDOW } from './house.ts';
@@ -91,7 +90,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   // If logging in takes long, the house pauses the queue first, and the page has nothing to ask for.
   const isOver = async (): Promise<boolean> =>
     isRefused || !(await ask('/api/queues')).some(({ playing }: any) => playing);
-  await until('the page or the house has tried to pause the queue', SOON_MS, isOver, Boolean);
+  await until('the page or the house has tried to pause the queue', isOver, Boolean);
   await nextPoll();
   await nextPoll();
   await drawn(page);
@@ -112,7 +111,6 @@ appTest('texts of tags and people stay texts', async (t, watch) => {
   await page.getByRole('button', { name: `Play ${MARKUP}` }).click();
   await until(
     'the tab is named after the song',
-    SOON_MS,
     () => page.title(),
     (title) => title.includes(` · ${MARKUP}`),
   );

@@ -2,7 +2,6 @@
 import type { Page } from 'playwright-core';
 import { contentId } from '../../../lib/ids.ts';
 import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
@@ -76,7 +75,6 @@ appTest('a party on an open network', async (t, watch) => {
   const partyIs = (playing: boolean): Promise<unknown> =>
     until(
       `the party is ${playing ? 'playing' : 'paused'} on the speaker`,
-      SOON_MS,
       () => ask('/api/queues'),
       (queues: any[]) =>
         queues.some((one) => one.person === 'the party' && one.playing === playing && one.devices.join() === SPEAKER),

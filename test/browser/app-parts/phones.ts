@@ -3,7 +3,7 @@ import type { Locator, Page, Request } from 'playwright-core';
 import type { Test } from 'tap';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
@@ -48,7 +48,6 @@ appTest('a new browser is asked who is listening, and takes only its own things 
   await phone.keyboard.press('l');
   await until(
     'Guest has both likes',
-    SOON_MS,
     () => likesOf('Guest'),
     ({ length }) => length === 2,
   );
@@ -148,7 +147,6 @@ appTest('eight visible windows share one event stream, also after its holder clo
   for (const name of ['Before', 'After']) {
     await until(
       'one stream is open',
-      SOON_MS,
       async () => holders().length,
       (count) => count === 1,
     );

@@ -3,7 +3,6 @@ import type { Locator } from 'playwright-core';
 import { mp3 } from '../../fixtures/audio.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { head, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -52,7 +51,7 @@ appTest('a station plays from Search, and then from Recently played until it is 
     (await asMachine(peer, '/api/history/recent?profile=Anna')).json.sources.map(({ name }: { name: string }) => name);
   const play = async (name: string): Promise<void> => {
     await page.getByRole('button', { name: `Play ${name}` }).click();
-    await until(`${name} was started last`, SOON_MS, recent, ([latest]) => latest === name);
+    await until(`${name} was started last`, recent, ([latest]) => latest === name);
   };
   await play('Harbour FM');
   await shows(page, 'Harbour FM');

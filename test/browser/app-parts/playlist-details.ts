@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
 import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { asMachine, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { COVER } from './house.ts';
@@ -23,12 +23,11 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   const hall = await joined(t, attic, { name: 'hall', http });
   const ask = async (path: string, body?: object): Promise<any> => (await asMachine(hall, `/api/${path}`, body)).json;
   const eventually = (what: string, read: () => Promise<unknown>, wanted: unknown): Promise<unknown> =>
-    until(what, SOON_MS, read, (value) => JSON.stringify(value) === JSON.stringify(wanted));
+    until(what, read, (value) => JSON.stringify(value) === JSON.stringify(wanted));
   const {
     value: { songs },
   } = await until(
     'hall lists four songs, one of them in two encodings',
-    SOON_MS,
     () => ask('search?q='),
     (found) => found.songs.length === 4 && found.songs.some(({ versions }: any) => versions),
   );

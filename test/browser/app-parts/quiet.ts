@@ -1,7 +1,6 @@
 // A page that is only playing music leaves the screen and the network alone.
 import type { Page } from 'playwright-core';
 import { recordCalls } from '../../fixtures/replace.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
@@ -27,7 +26,7 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
   const fallsSilent = (claim: string): Promise<unknown> => {
     requestedAt = performance.now();
     const silentMs = async (): Promise<number> => performance.now() - requestedAt;
-    return until(claim, SOON_MS, silentMs, (ms) => ms > QUIET_MS);
+    return until(claim, silentMs, (ms) => ms > QUIET_MS);
   };
 
   await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page });
@@ -39,7 +38,7 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
   const litWindow = page.locator('.side .small-house [fill="var(--lamp)"]').first();
   await litWindow.waitFor({ state: 'attached' });
   await fallsSilent('the album page makes no requests');
-  await until('nothing is animated', SOON_MS, () => page.evaluate('document.getAnimations().length === 0'), Boolean);
+  await until('nothing is animated', () => page.evaluate('document.getAnimations().length === 0'), Boolean);
 
   // Nothing is polling now, so only an event can turn off the light in the sidebar's house.
   await page.locator('.player .lamp').click();
@@ -49,13 +48,13 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
   const wakings = recordCalls(t, (await peer.core.session()).neighbours, 'wake');
   const timesWoken = (): number => wakings.filter(([reason]) => reason === 'house-page').length;
   await page.locator('.side a[href="/house"]').click();
-  await until('House wakes the house', SOON_MS, timesWoken, (times) => times === 1);
+  await until('House wakes the house', timesWoken, (times) => times === 1);
   for (let polls = 0; polls < 2; polls += 1) await page.waitForRequest('**/api/house');
   const hiddenAt = await setHidden(page, true);
   await fallsSilent('House stops polling while it is hidden');
   t.equal(await secondOf(page), hiddenAt, 'the seek bar is not updated while the page is hidden');
   t.ok((await setHidden(page, false)) > hiddenAt, 'and catches up as soon as the page is shown');
-  await until('House wakes the house when it is shown again', SOON_MS, timesWoken, (times) => times === 2);
+  await until('House wakes the house when it is shown again', timesWoken, (times) => times === 2);
 
   await page.locator('.side a[href="/"]').first().click();
   await page.locator('.floors').waitFor({ state: 'detached' });

@@ -1,7 +1,7 @@
 // A phone as the remote control of a speaker. The speaker is only listed here; test/lab has real ones.
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -22,7 +22,7 @@ appTest('a phone as a remote control', async (t, watch) => {
     remote.change({ who: profileNamed(name), device: SPEAKER }, { songs, playing: true, devices: [SPEAKER], ...more });
   const onSpeaker = async () => (await remote.queues()).find(({ devices }) => devices.includes(SPEAKER))!;
   const becomes = (what: string, isDone: (queue: Awaited<ReturnType<typeof onSpeaker>>) => unknown) =>
-    until(what, SOON_MS, onSpeaker, (queue) => Boolean(isDone(queue)));
+    until(what, onSpeaker, (queue) => Boolean(isDone(queue)));
 
   const phone = await watch.open(PHONE);
   const player = phone.locator('.player');
@@ -93,7 +93,6 @@ appTest('a phone as a remote control', async (t, watch) => {
       await press('Clear');
       await until(
         'only the list follows',
-        SOON_MS,
         () => following(phone),
         (titles) => titles.join() === 'Driftwood',
       );

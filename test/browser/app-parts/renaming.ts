@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { chooseInPersonMenu, heardTo, PHONE, secondOf } from './visitor.ts';
@@ -15,7 +15,6 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
   const peer = await settledPeer(t, where);
   const { value: songs } = await until(
     'the song is scanned',
-    SOON_MS,
     () => songsOf(peer),
     ({ length }) => length === 1,
   );

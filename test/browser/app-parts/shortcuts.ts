@@ -1,7 +1,7 @@
 // Keyboard shortcuts, and the menus behind a right-click.
 import type { Locator } from 'playwright-core';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, WINDOW } from './house.ts';
@@ -19,7 +19,7 @@ appTest('keys change shuffle, repeat and the volume, and a new search replaces t
   for (const key of ['s', 'r', '+', '-']) await keyboard.press(key);
   for (const name of ['Shuffle', 'Repeat all']) await page.getByRole('button', { name, pressed: true }).waitFor();
   const volume = () => page.locator('.player .volume').inputValue();
-  await until('the volume is one step below its maximum', SOON_MS, volume, (level) => level === '0.96');
+  await until('the volume is one step below its maximum', volume, (level) => level === '0.96');
   await keyboard.press('/');
   await keyboard.insertText('spoons');
   t.equal(await field.inputValue(), 'spoons');
@@ -64,7 +64,7 @@ appTest("an album's tile and a playlist in the sidebar have the menus of their p
   const isTaken = `!document.querySelector('.tile a')
     .dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))`;
   await tile.waitFor();
-  await until('a right-click is handled', SOON_MS, () => page.evaluate(isTaken), Boolean);
+  await until('a right-click is handled', () => page.evaluate(isTaken), Boolean);
   await page.locator('.menu button:focus').press('Escape');
 
   for (const [name, link] of Object.entries({ [WINDOW.name]: tile, Chill: playlist })) {

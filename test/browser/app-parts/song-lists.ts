@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
@@ -33,7 +33,7 @@ appTest('song lists', async (t, watch) => {
   const page = await watch.visit(album, { name: 'Anna', device: { viewport: { width: 1440, height: 900 } } });
   const lamp = (label: string): Promise<void> => page.locator(`.player .lamp[aria-label=${label}]`).waitFor();
   const becomes = (read: () => Promise<string[]>, titles: string): Promise<unknown> =>
-    until(`the songs are ${titles}`, SOON_MS, read, (now) => now.map((title) => title.at(-1)).join('') === titles);
+    until(`the songs are ${titles}`, read, (now) => now.map((title) => title.at(-1)).join('') === titles);
 
   const places = {
     album,
@@ -59,7 +59,7 @@ appTest('song lists', async (t, watch) => {
             .evaluateAll((rows) => rows.map((row) => row.getAttribute('data-index')))
         ).join('');
       const selects = (rows: string): Promise<unknown> =>
-        until(`rows ${rows} are selected`, SOON_MS, selected, (now) => now === rows);
+        until(`rows ${rows} are selected`, selected, (now) => now === rows);
       await title(0).click();
       await title(2).click({ modifiers: ['Shift'] });
       await selects('012');
@@ -104,7 +104,7 @@ appTest('song lists', async (t, watch) => {
     await becomes(() => following(page), 'DCEBD');
     await dragTo(page, inAlbum!('Tide B'), page.locator('.side').getByRole('link', { name: 'Empty' }));
     const items = () => peer.core.people(({ playlists }) => playlists.storedItems(empty.id));
-    await until('the playlist has the song', SOON_MS, items, ([item]) => item?.song === songs[1]?.id);
+    await until('the playlist has the song', items, ([item]) => item?.song === songs[1]?.id);
   });
 
   await t.test('the queue panel shows what has played, saves the queue, and stays open', async () => {
@@ -144,7 +144,7 @@ appTest('song lists', async (t, watch) => {
     await phone.getByText(/^Playing as MP3 · /).waitFor();
     await phone.getByRole('button', { name: '4 stars' }).tap();
     const rating = () => peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));
-    await until('the song is rated', SOON_MS, rating, (stars) => stars === 4);
+    await until('the song is rated', rating, (stars) => stars === 4);
     await phone.goto(`${peer.httpUrl}/playlists`);
     await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
     await phone.getByRole('heading', { name: 'Full', level: 1 }).waitFor();

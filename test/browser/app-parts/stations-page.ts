@@ -3,7 +3,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
 import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { becomesTrue, PHONE } from './visitor.ts';
@@ -73,7 +73,7 @@ appTest(
     const { play } = HTMLMediaElement.prototype;
     HTMLMediaElement.prototype.play = function () { return play.call((window.element = this)); };
   }`);
-    const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS, holds, Boolean);
+    const eventually = (claim: string, holds: () => unknown) => until(claim, holds, Boolean);
     const isPlaying = async () => (await peer.core.remote.queues())[0]?.place.playing;
     const isHeard = () => page.evaluate('window.element?.currentTime > 0 && !element.paused');
     await page.getByRole('main').getByRole('button', { name: 'Play Harbour FM' }).click();

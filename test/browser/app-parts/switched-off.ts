@@ -1,7 +1,7 @@
 // A computer that was shut down stays in the house.
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
@@ -16,7 +16,6 @@ appTest(
     const { household } = await first.core.session();
     await until(
       'they have met',
-      SOON_MS,
       () => household.remembered,
       ({ length }) => length === 1,
     );
@@ -25,7 +24,6 @@ appTest(
       value: [offline],
     } = await until(
       'it is offline',
-      SOON_MS,
       async () => (await asMachine(first, '/api/status')).json.offline,
       ({ length }) => length === 1,
     );

@@ -1,6 +1,6 @@
 // People with a browser. Notes what no page may do: ask anybody outside the house, or fail in silence.
 import type { Browser, BrowserContext, BrowserContextOptions, Page, Request } from 'playwright-core';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { until } from '../../lab/until.ts';
 
 /** Browsers write down each answer that is none: for songs without words, and news that end with a login. */
@@ -77,7 +77,7 @@ export class Watch {
   async open(options: BrowserContextOptions = {}): Promise<Page> {
     const context = await this.#browser.newContext({ ...LAPTOP, ...options });
     this.#contexts.push(context);
-    context.setDefaultTimeout(SOON_MS);
+    context.setDefaultTimeout(PATIENCE_MS);
     context.on('request', (request) => {
       const { protocol, host } = new URL(request.url());
       if (protocol !== 'blob:' && protocol !== 'data:') this.asked.add(host);
@@ -158,7 +158,6 @@ export const playerOf = async (page: Page): Promise<{ readonly now: number; read
 export const heardTo = (page: Page, second: number): Promise<unknown> =>
   until(
     `the song comes to second ${second}`,
-    SOON_MS,
     () => playerOf(page),
     ({ now }) => now >= second,
   );
@@ -172,10 +171,10 @@ export const following = (page: Page): Promise<string[]> => page.locator('.queue
 
 /** Waits for an expression to become true in the page. */
 export const becomesTrue = (page: Page, expression: string): Promise<unknown> =>
-  until(expression, SOON_MS, () => page.evaluate(expression), Boolean);
+  until(expression, () => page.evaluate(expression), Boolean);
 
 export const titlesBecome = (read: () => Promise<string[]>, titles: readonly string[]): Promise<unknown> =>
-  until(`the songs are ${titles.join()}`, SOON_MS, read, (now) => now.join() === titles.join());
+  until(`the songs are ${titles.join()}`, read, (now) => now.join() === titles.join());
 
 /** Chooses an item in the menu behind the person's button. */
 export async function chooseInPersonMenu(page: Page, name: string): Promise<void> {

@@ -1,7 +1,7 @@
 // What plays is what the queue shows: hidden songs, Repeat, and the Play buttons of genres and filtered lists.
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine } from '../../fixtures/private-house.ts';
-import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
@@ -47,7 +47,7 @@ appTest('a song on Repeat one never stops in between', async (t, watch) => {
   page.on('request', (request) => request.method() === 'POST' && updates.push(request.postDataJSON()));
   const repetitions = async (): Promise<number> =>
     updates.filter(({ entry, playing, ended }) => ended ?? (entry !== undefined && playing === undefined)).length;
-  await until('it has repeated three times', SOON_MS + 9_000, repetitions, (count) => count >= 3);
+  await until('it has repeated three times', repetitions, (count) => count >= 3);
   t.notOk(updates.some(({ ended }) => ended !== undefined));
 });
 
@@ -59,7 +59,6 @@ appTest('Play on a genre leaves Shuffle off, and a filtered list is not the whol
   const queueHas = (count: number): Promise<unknown> =>
     until(
       `the queue has ${count} songs`,
-      SOON_MS,
       async () => (await asMachine(kitchen, '/api/queues')).json[0]?.length,
       (length) => length === count,
     );

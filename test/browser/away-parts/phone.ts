@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
 import type { Test } from 'tap';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
+import { until } from '../../lab/until.ts';
 import { PHONE } from '../app-parts/visitor.ts';
 import { FLAGS, shell } from '../engine-parts/browser.ts';
 import { Link } from './phone-link.ts';
@@ -79,7 +80,7 @@ export class Phone {
     await this.go(path);
     await this.tap('Download to this device');
     await this.page.getByRole('link', { name: 'Downloaded', exact: true }).waitFor();
-    await until('the app is stored', SOON_MS, () => this.page.evaluate("'offline-player' in localStorage"), Boolean);
+    await until('the app is stored', () => this.page.evaluate("'offline-player' in localStorage"), Boolean);
   }
 
   /** The title of the song that is audible now, or '' if there is silence. */
@@ -90,7 +91,7 @@ export class Phone {
   /** Waits until one of these songs is audible, and returns its title. '' stands for silence. */
   async hears(...titles: string[]): Promise<string> {
     const isWanted = (title: string) => titles.includes(title);
-    return (await until(`${titles.join(' or ') || 'nothing'} is heard`, SOON_MS, () => this.heard(), isWanted)).value;
+    return (await until(`${titles.join(' or ') || 'nothing'} is heard`, () => this.heard(), isWanted)).value;
   }
 
   async #launch(): Promise<void> {
@@ -100,7 +101,7 @@ export class Phone {
       args: [...FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`],
       reducedMotion: 'reduce',
     });
-    context.setDefaultTimeout(SOON_MS);
+    context.setDefaultTimeout(PATIENCE_MS);
     context.on('weberror', (error) => this.errors.push(String(error.error().stack)));
     await context.addInitScript(EAR);
     this.page = context.pages()[0]!;

@@ -1,14 +1,10 @@
 // Registers the listening tasks as tests that run in Chromium.
 import tap from 'tap';
-import { timeLimit } from '../../fixtures/effort.ts';
 import { withChromium } from '../engine-parts/browser.ts';
 import { Phone } from './phone.ts';
 import { startLibrary } from './tasks-library.ts';
 import type { Driver } from './tasks-screen.ts';
 import { runTasks, type State } from './tasks.ts';
-
-const timeout = timeLimit({ short: 900_000, long: 1_800_000 });
-tap.setTimeout(timeout);
 
 export const OPTIONS = { ...withChromium, timeout };
 

@@ -1,7 +1,7 @@
 // Operates a phone for the listening tasks. `Driver` is kept small so that browsers without Playwright can run them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { SOON_MS } from '../../lab/until.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { DRAWN } from '../app-parts/visitor.ts';
 import { navigateTo } from './phone.ts';
 
@@ -57,7 +57,7 @@ export class Screen {
 
   /** Polls faster than the lab's `until`, because a table has hundreds of steps, and quotes the page if it fails. */
   async until<T>(claim: string, read: () => Promise<T>, holds: (value: T) => boolean = Boolean): Promise<T> {
-    for (const deadline = performance.now() + SOON_MS; ; await sleep(POLL_MS)) {
+    for (const deadline = performance.now() + PATIENCE_MS; ; await sleep(POLL_MS)) {
       const value = await read();
       if (holds(value)) return value;
       if (performance.now() < deadline) continue;

@@ -14,7 +14,7 @@ import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { EIGHTH, NINTH, releasedMissing, releasedProgramWithWebApp } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { addAccounts, logInBoth, type Logins, start, update, upgrade } from '../../fixtures/houses/upgraded.ts';
 import { until } from '../../lab/until.ts';
 import { playAlbum } from '../app-parts/book-listener.ts';
@@ -25,10 +25,6 @@ import { Phone } from './phone.ts';
 import { type ToneHouse, toneHouse } from './phone-music.ts';
 import { makeChanges, unsentOn } from './unsent-changes.ts';
 import { withChromium } from '../engine-parts/browser.ts';
-
-const TEST_MS = 900_000;
-/** A disk gets changes to playlists and likes after 30 seconds, and isn't complete until then. */
-const DISK_MS = 90_000;
 
 const ALBUM = { ...WINDOW, songs: { 'Blue Plates': 200, Kettle: 2 } };
 const DESK_ALBUM = { ...SALT, songs: { 'Low Tide': 200 } };
@@ -130,7 +126,7 @@ async function checkBookmarks(t: Test, api: Listener, tones: ToneHouse, places: 
       (await api.get('bookmarks?profile=Anna')).bookmarks.find(({ songIds }: any) => ids.includes(songIds[0]));
     const isThere = (bookmark: any): boolean =>
       bookmark?.songIds.includes(tones.songId(part)) && Math.abs(bookmark.resumeMs / 1000 - second) < 2;
-    await t.resolves(until(`${part} is at second ${second}`, SOON_MS, read, isThere), `the bookmark is in ${part}`);
+    await t.resolves(until(`${part} is at second ${second}`, read, isThere), `the bookmark is in ${part}`);
   }
 }
 
@@ -180,7 +176,7 @@ async function checkPlaying(t: Test, phone: Phone, path: string, title: string):
   await pause(phone);
 }
 
-export const options = { skip: withChromium.skip || releasedMissing(), timeout: TEST_MS };
+export const options = { skip: withChromium.skip || releasedMissing() };
 
 export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH): Promise<void> {
   const partsListed = release === EIGHTH ? 2 : 4;
@@ -296,7 +292,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
       const describe = ({ id, state, withData }: DiskJson) => ({ id, state, withData });
       const disks = async () => (await laptop.api.get('storage')).backupDisks.map(describe);
       const upToDate = [{ id: diskId, state: 'complete', withData: true }];
-      await until('the disk is up to date', DISK_MS, disks, (seen) => isDeepStrictEqual(seen, upToDate));
+      await until('the disk is up to date', disks, (seen) => isDeepStrictEqual(seen, upToDate));
       t.strictSame(...(await eventually(() => musicOn(disk), originals)), 'the disk has each file once');
     });
 

@@ -1,7 +1,7 @@
 // The steps of the random walk. Their choices depend only on the seed, never on what the page shows.
 import type { Locator } from 'playwright-core';
 import { oneOf } from '../../fixtures/effort.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import type { MadeAlbum } from '../app-parts/house.ts';
 import { sampleOf } from './walk-silence.ts';
 import { CHANGING, comeHome, COUNTED, KEPT, setLink, titlesOf, type World } from './walk-world.ts';
@@ -131,7 +131,7 @@ const changeDownload: Step = async (world) => {
   const confirmation = phone.page.getByRole('button', { name: 'Remove', exact: true });
   const heading = phone.page.locator('.downloads h2', { hasText: CHANGING.name });
   const hasResponded = async () => (await confirmation.isVisible()) || heading.isHidden();
-  await until('the app asks, or removes the download', SOON_MS, hasResponded, Boolean);
+  await until('the app asks, or removes the download', hasResponded, Boolean);
   if (await confirmation.isVisible()) await confirmation.tap();
   await heading.waitFor({ state: 'hidden' });
 };

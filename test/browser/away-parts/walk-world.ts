@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Test } from 'tap';
 import type { Random } from '../../../lib/random.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import type { MadeAlbum } from '../app-parts/house.ts';
 import type { LinkState } from './phone-link.ts';
 import { toneHouse, type ToneHouse } from './phone-music.ts';
@@ -91,5 +91,5 @@ export async function comeHome(world: World): Promise<void> {
     playlists: (await house.api('playlists')).map((one: any) => `${one.name}: ${one.songs}`),
   });
   const claim = `each change arrives once, ${JSON.stringify(expected)}`;
-  await until(claim, SOON_MS, read, (found) => isDeepStrictEqual(found, expected));
+  await until(claim, read, (found) => isDeepStrictEqual(found, expected));
 }

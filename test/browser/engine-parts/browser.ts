@@ -3,6 +3,7 @@ import { type Browser, type BrowserContext, chromium, type Page } from 'playwrig
 import { rolldown } from 'rolldown';
 import type { Test } from 'tap';
 import { findShell } from '../../fixtures/chromium.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { MusicServer } from './server.ts';
 
 export const FLAGS = [
@@ -65,6 +66,7 @@ export class EngineBrowser {
   /** Opens a page of the first machine, which knows the others. */
   async pageOf(t: Test, machines: readonly MusicServer[]): Promise<Call> {
     const page = await this.#context.newPage();
+    page.setDefaultTimeout(PATIENCE_MS);
     t.teardown(() => page.close());
     await page.goto((machines[0] as MusicServer).url);
     const call = callIn(page);
@@ -77,6 +79,7 @@ export class EngineBrowser {
   async peerPage(t: Test, url: string): Promise<Page> {
     // The rules of a peer's pages allow no scripts but its own, and so not those of this test.
     const page = await this.#browser.newPage({ bypassCSP: true });
+    page.setDefaultTimeout(PATIENCE_MS);
     t.teardown(() => page.close());
     // The page has to come from the peer itself. Browsers look at its address before it may ask other machines.
     await page.goto(`${url}/api/session`);

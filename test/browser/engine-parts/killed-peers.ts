@@ -62,7 +62,7 @@ export async function testKilledFlacOwner(t: Test, browser: EngineBrowser): Prom
   await page.waitForFunction('tests.position() > 0');
   await owner.kill();
   await call('seek', 117);
-  await page.waitForFunction("tests.happened().includes('ended')", undefined, { timeout: 60_000 });
+  await page.waitForFunction("tests.happened().includes('ended')");
   const events = await call<string[]>('happened');
   t.strictSame(withoutWaits(events), ['loading', 'playing', 'idle', 'ended']);
   t.strictSame(events.slice(-4), ['waiting', 'playing', 'idle', 'ended']);
@@ -88,7 +88,7 @@ export async function testTwentyKills(t: Test, browser: EngineBrowser): Promise<
     await serving.kill();
     t.comment(`kill ${kill}, at ${await call('position')} s, after ${await call('happened')}`);
     const hasChanged = (url: string): boolean => (globalThis as any).tests.machineInUse() !== url;
-    await page.waitForFunction(hasChanged, inUse, { timeout: 60_000 });
+    await page.waitForFunction(hasChanged, inUse);
     await serving.start();
     await serving.hasFoundTheOther();
   }

@@ -4,7 +4,6 @@ import { writeFile } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { Running } from '../../lab/running.ts';
-import { SOON_MS } from '../../lab/until.ts';
 import { installed } from '../../lab/world.ts';
 import { type Driver, type Engine, PAGE_LOAD } from './engine.ts';
 
@@ -42,7 +41,7 @@ async function start(folder: string, env: NodeJS.ProcessEnv): Promise<Driver> {
     env,
     logFile: join(folder, 'firefox.log'),
   });
-  await firefox.line((line) => line.includes(`Listening on port ${PORT}`), { what: 'port', timeoutMs: 2 * SOON_MS });
+  await firefox.line((line) => line.includes(`Listening on port ${PORT}`), { what: 'port' });
   const socket = connect(PORT, '127.0.0.1');
   await once(socket, 'connect');
   const messages = messagesOf(socket);

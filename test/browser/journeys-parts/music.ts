@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { RATE, type SoundCard } from '../../lab/sound-card.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 export const ALBUM = 'Salt and Rope';
 export const TITLES = ['Kettle', 'Driftwood', 'Low Tide'] as const;
@@ -71,7 +71,7 @@ export class Ear {
       const heard = parts[Math.round((hz - TONES[title]) / STEP_HZ)];
       return heard !== undefined && heard === (part ?? heard);
     };
-    await until(`the ${part ?? 'sound'} of ${title} is heard`, SOON_MS, () => this.#frequency(), isRight);
+    await until(`the ${part ?? 'sound'} of ${title} is heard`, () => this.#frequency(), isRight);
   }
 
   async hearsNothing(): Promise<void> {
@@ -79,12 +79,12 @@ export class Ear {
   }
 
   async hearsMusic(): Promise<void> {
-    await until('a song is heard', SOON_MS, () => this.#frequency(), Boolean);
+    await until('a song is heard', () => this.#frequency(), Boolean);
   }
 
   /** @param isRight gets the highest sample, as a share of full scale. The songs peak at 0.5. */
   async hearsPeak(isRight: (peak: number) => boolean): Promise<void> {
-    await until('the level is right', SOON_MS, () => Math.max(...this.#samples()) / FULL_SCALE, isRight);
+    await until('the level is right', () => Math.max(...this.#samples()) / FULL_SCALE, isRight);
   }
 
   close(): void {

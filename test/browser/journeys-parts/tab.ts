@@ -1,5 +1,5 @@
 // A browser tab as a person uses it: controls are found by their labels, and operated with a real mouse and keyboard.
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import type { Driver } from './engine.ts';
 
 /** WebDriver's codes for keys. */
@@ -111,7 +111,7 @@ export class Tab {
       );
     const isAccepted = (result: object): boolean =>
       'value' in result && result.value !== null && holds(result.value as T);
-    const { value: result } = await until(claim, SOON_MS, read, isAccepted);
+    const { value: result } = await until(claim, read, isAccepted);
     return (result as { readonly value: T }).value;
   }
 

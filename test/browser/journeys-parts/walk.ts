@@ -2,7 +2,7 @@
 import type { Api } from '../../lab/api.ts';
 import { musicFolder } from '../../lab/music.ts';
 import { apiOf } from '../../lab/peers.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import { labels } from '../app-parts/labels.ts';
 import { ALBUM, BOOK_TITLE, FLAC_TITLE, TITLES, writeBook, writeFlac } from './music.ts';
 import { addressOf, type Scene, setWifi } from './scene.ts';
@@ -16,7 +16,7 @@ const IN_PLAYER = { within: '.player' };
 
 async function albumPath(api: Api, album: string): Promise<string> {
   const find = async () => (await api.catalog()).find((song) => song.album === album);
-  return `/albums/${(await until(`${album} is known`, SOON_MS, find, Boolean)).value?.albumId}`;
+  return `/albums/${(await until(`${album} is known`, find, Boolean)).value?.albumId}`;
 }
 
 async function setUp({ tab, ear, kitchen }: Scene): Promise<void> {
@@ -91,7 +91,7 @@ async function hasPlaylist(api: Api, name: string, titles: readonly string[]): P
     const playlist = (await api.playlists()).find((one) => one.name === name);
     return playlist && (await api.playlist(playlist.id)).items.map(({ song }) => song?.title).join();
   }
-  await until(`${name} is saved`, SOON_MS, read, (saved) => saved === titles.join());
+  await until(`${name} is saved`, read, (saved) => saved === titles.join());
 }
 
 async function editPlaylist({ tab, kitchen, attic }: Scene): Promise<void> {

@@ -1,8 +1,9 @@
 // Drives WebKitGTK through its WebDriver server, in a window with the size and the user agent of an iPhone.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { Running } from '../../lab/running.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import { installed } from '../../lab/world.ts';
 import { type Driver, type Engine, PAGE_LOAD } from './engine.ts';
 
@@ -44,7 +45,7 @@ Gtk.main()`;
 async function request(method: string, path: string, body?: object): Promise<any> {
   const response = await fetch(`http://127.0.0.1:${PORT}${path}`, {
     method,
-    signal: AbortSignal.timeout(2 * SOON_MS),
+    signal: AbortSignal.timeout(PATIENCE_MS),
     ...(body && { body: JSON.stringify(body) }),
   });
   const { value } = (await response.json()) as { readonly value: any };
@@ -60,14 +61,14 @@ async function start(folder: string, env: NodeJS.ProcessEnv): Promise<Driver> {
     env,
     logFile: join(folder, 'xvfb.log'),
   });
-  const display = await screen.line((line) => /^\d+$/.test(line), { what: 'display', timeoutMs: SOON_MS });
+  const display = await screen.line((line) => /^\d+$/.test(line), { what: 'display' });
   const server = new Running({
     what: 'WebKitWebDriver',
     command: ['WebKitWebDriver', `--port=${PORT}`],
     env: { ...env, DISPLAY: `:${display}`, LANG: 'C.UTF-8', NO_AT_BRIDGE: '1', WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
     logFile: join(folder, 'webkit.log'),
   });
-  await until('the driver listens', SOON_MS, () => request('GET', '/status').catch(() => undefined), Boolean);
+  await until('the driver listens', () => request('GET', '/status').catch(() => undefined), Boolean);
   const browser = { binary: PYTHON, args: ['-c', BROWSER, folder, IPHONE] };
   const { sessionId } = await request('POST', '/session', {
     capabilities: { alwaysMatch: { ...PAGE_LOAD, 'webkitgtk:browserOptions': browser } },

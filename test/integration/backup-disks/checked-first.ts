@@ -9,7 +9,7 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { stall } from '../../fixtures/faults/faulty-disk.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { uploadTo } from '../../fixtures/clients/uploading.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 interface House {
@@ -57,7 +57,7 @@ t.test('a slow disk is left out of one answer, and a pulled one ends the advice 
   await laptop.run('folders', 'inbox', laptop.music);
   const { id } = await uploadTo(laptop.peer.httpUrl, { 'b.flac': song(2) });
   const advice = async (): Promise<UploadJson['mayDelete']> => (await laptop.api.get(`uploads/${id}`)).mayDelete;
-  await until('the upload is safe', 2 * SOON_MS, advice, (mayDelete) => mayDelete === 'everything');
+  await until('the upload is safe', advice, (mayDelete) => mayDelete === 'everything');
   await settled(desk, laptop);
 
   const slowness = stall(onDisk(disk));
@@ -80,7 +80,7 @@ t.test('a computer that retires does not rely on a disk that was pulled after it
     const { total, unconfirmed }: LeavingJson = await laptop.api.get('leave');
     return total + unconfirmed;
   };
-  await until('the laptop may go', SOON_MS, songsLeft, (songs) => songs === 0);
+  await until('the laptop may go', songsLeft, (songs) => songs === 0);
 
   await pull();
   t.ok((await songsLeft()) > 0);

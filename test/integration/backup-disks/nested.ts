@@ -7,7 +7,7 @@ import { caughtUp, fill, onDisk, song } from '../../fixtures/backups/backup-disk
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A deep album reaches the scanner's limit in a few rounds. */
@@ -27,14 +27,12 @@ for (const [shared, isEmptied] of [
     await old.api.post('storage/disks', { folder: disk });
     await until(
       'the disk has the song',
-      SOON_MS,
       () => old.api.get('storage'),
       ({ backupDisks }) => backupDisks[0]?.songs === 1,
     );
     await old.api.post('folders/add', { path: onDisk(disk, shared) });
     await until(
       'nesting has begun',
-      SOON_MS,
       () => new IndexFile(onDisk(disk)).read(),
       (entries) => entries.length > 2,
     );
@@ -42,7 +40,6 @@ for (const [shared, isEmptied] of [
     await fill(old.music, { 'notes.txt': 'An empty folder would pass for an unplugged disk.' });
     await until(
       'the song is in the trash',
-      3 * SOON_MS,
       () => old.api.get('trash'),
       ({ total }) => total === 1,
     );

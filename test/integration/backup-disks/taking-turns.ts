@@ -16,7 +16,7 @@ import {
   withMusic,
 } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const safeSongs = async ({ api }: Computer): Promise<number> => (await api.get('safe')).protection.songs;
@@ -227,7 +227,7 @@ t.test('only a disk that was still connected is reported as waiting for its offl
 
   await laptop.peer.stop();
   const read = async (): Promise<DiskJson[]> => (await desk.api.get('storage')).backupDisks;
-  const { value } = await until('laptop is missed', SOON_MS, read, ([blue]) => blue?.state === 'unplugged');
+  const { value } = await until('laptop is missed', read, ([blue]) => blue?.state === 'unplugged');
   t.strictSame(statesOf(value), [
     ['unplugged', true],
     ['unplugged', false],

@@ -13,7 +13,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { type FixtureTags, flac } from '../../fixtures/audio.ts';
 import { PROGRAM, quickly, run } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('the very name wins over one that begins with it, and that over any other hit', async (t) => {
@@ -134,14 +134,12 @@ t.test(
     const other = await settledPeer(t, away, { cacheBytes: 0 });
     await until(
       'all songs are known',
-      SOON_MS,
       () => songsOf(peer),
       ({ length }) => length === 8,
     );
     await other.stop();
     await until(
       'one machine has gone',
-      SOON_MS,
       () => peer.core.status(),
       ({ members }) => members.every(({ state }) => state !== 'alive'),
     );
@@ -267,7 +265,6 @@ t.test(
     endless.stdout.on('data', (text) => (said += text));
     await until(
       'the player plays',
-      SOON_MS,
       async () => said,
       (text) => text.includes('http'),
     );

@@ -7,13 +7,13 @@ import t from 'tap';
 import { until } from '../../lab/until.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { quickly, run } from '../../fixtures/command.ts';
-import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 t.test('playlists and stars are made, shown and edited by commands', async (t) => {
   const { music, data } = await home(t);
   for (const [i, title] of ['Alpha', 'Beta', 'Gamma'].entries()) await writeFile(join(music, `${i}.wav`), wav({ seconds: 1, frequency: 300 + 20 * i, tags: tags(title) }));
   const peer = await startPeerOf(t, { music, data });
-  await until('it has them', SOON_MS, () => songsOf(peer), ({ length }) => length === 3);
+  await until('it has them', () => songsOf(peer), ({ length }) => length === 3);
   const does = async (...args: string[]): Promise<string> => {
     const { code, stdout, stderr } = await quickly(...args, '--data', data, '--profile', 'Nora');
     t.equal(code, 0, `${args.join(' ')}${stderr}`);

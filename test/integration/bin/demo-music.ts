@@ -7,7 +7,7 @@ import { PEOPLE } from '../../../bin/demo/people.ts';
 import { writeMusic } from '../../../bin/demo/write-music.ts';
 import { coverId } from '../../../lib/music/sidecars.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('people of the demo play songs and albums that it has', async (t) => {
@@ -44,7 +44,6 @@ t.test('every machine shows all albums of the demo whole and with their covers',
   for (const peer of peers) {
     const { value } = await until(
       `${peer.core.name} has found all songs`,
-      SOON_MS,
       async () => (await (await peer.core.session()).library.albums(query)).albums,
       (albums) => albums.reduce((sum, { songs }) => sum + songs, 0) === DEMO_SONGS.length,
     );

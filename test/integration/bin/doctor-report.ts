@@ -11,11 +11,11 @@ import { wav } from '../../fixtures/audio.ts';
 import { run } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
-import { home, homeIn, networkNamed, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, homeIn, networkNamed, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const doctor = (data: string, file: string) => run('doctor', '--data', data, '--interface=lo', '--report', file);
-const eventually = (claim: string, read: () => unknown) => until(claim, SOON_MS, read, Boolean);
+const eventually = (claim: string, read: () => unknown) => until(claim, read, Boolean);
 
 t.test('the report has the exchanges with a speaker, but no names, songs, addresses or tokens', async (t) => {
   const folders = await homeIn(join((await home(t)).music, 'anna'));

@@ -14,7 +14,8 @@ import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 t.test('a misspelt or incomplete command gets one line of advice', async (t) => {
   const cases = {
@@ -57,9 +58,9 @@ t.test('only a speaker can confirm that it is playing', async (t) => {
   const client = await Client.local(data);
   const device = await findOnlineDevice(client, 'kitchen');
   state.isPlaying = true;
-  t.equal(await waitForSound(client, device, AbortSignal.timeout(SOON_MS)), 'audible');
+  t.equal(await waitForSound(client, device, AbortSignal.timeout(PATIENCE_MS)), 'audible');
   state.isMuted = true;
-  t.equal(await waitForSound(client, device, AbortSignal.timeout(SOON_MS)), 'muted');
+  t.equal(await waitForSound(client, device, AbortSignal.timeout(PATIENCE_MS)), 'muted');
 });
 
 for (const player of ['mpv', 'ffplay']) {

@@ -17,7 +17,7 @@ import { cueTrack } from '../../fixtures/music/cue.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { writeScript } from '../../fixtures/speakers/mpv.ts';
-import { home, type Home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const mpv = (await findProgram('mpv')) ?? '';
@@ -81,7 +81,7 @@ function soundCard(t: Test, folder: string, rate: number) {
   return {
     options: pcmOptions(path),
     async recording(): Promise<Buffer> {
-      await until('mpv closes its output', SOON_MS, async () => isClosed, Boolean);
+      await until('mpv closes its output', async () => isClosed, Boolean);
       return Buffer.concat(parts);
     },
   };
@@ -116,7 +116,6 @@ async function startPlaying(
     hears: (length: string) =>
       until(
         'the song plays',
-        SOON_MS,
         async () => output.stderr,
         (text) => text.includes(`00:00:02 / ${length}`),
       ),
@@ -213,7 +212,6 @@ await t.test('the radio plays on in one mpv, past the songs that it chose at fir
   const command = await startPlaying(t, { folder: t.testdir(), data }, ['--ao=null'], ['radio', '--artist', 'ida']);
   await until(
     'the fifth song plays',
-    15_000 + SOON_MS,
     async () => command.played()?.length ?? 0,
     (count) => count >= 5,
   );
@@ -285,7 +283,6 @@ await t.test('a speaker plays two tracks of a cue sheet as the image, sample for
   try {
     await until(
       'the speaker is on',
-      SOON_MS,
       () => remote.devices(),
       (all) => all.some(({ id }) => id === device),
     );
@@ -296,7 +293,7 @@ await t.test('a speaker plays two tracks of a cue sheet as the image, sample for
         ({ size }) => size,
         () => 0,
       );
-    await until('both tracks are written', SOON_MS, written, (bytes) => bytes >= expected.length);
+    await until('both tracks are written', written, (bytes) => bytes >= expected.length);
     t.ok((await readFile(output)).equals(expected));
   } finally {
     for (const controller of [queued, recorded, end]) controller.abort();

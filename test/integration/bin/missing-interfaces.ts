@@ -7,7 +7,7 @@ import { missingInterfaces } from '../../../bin/options/missing-interfaces.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a missing interface is named beside those that there are', async (t) => {
@@ -69,12 +69,7 @@ t.test('a peer whose interface is missing uses no other one, however long its st
     (await peer.core.status()).members.map(({ name }) => name);
   // a member is known by its messages before it has said its name
   const metByName = (names: string[][]): boolean => names.every(([name = '']) => name !== '');
-  const met = await until(
-    'those that have theirs meet',
-    SOON_MS,
-    () => Promise.all([one, other].map(namesOf)),
-    metByName,
-  );
+  const met = await until('those that have theirs meet', () => Promise.all([one, other].map(namesOf)), metByName);
   t.same(met.value, [['other'], ['one']]);
   t.same(await namesOf(waiting), []);
 });

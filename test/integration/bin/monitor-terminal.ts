@@ -8,13 +8,12 @@ import { recorded, recordingHead } from '../../../bin/monitor/recording.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../../discovery/group.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { Talker } from '../../fixtures/faults/talker.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 /** util-linux has a `script` that gives a command a terminal; that of other systems has other options. */
 const skip = spawnSync('script', ['--version']).stdout?.includes('util-linux')
   ? false
   : 'no `script` of util-linux here';
-/** A program that does not end is ended, and what it had shown is looked at. */
-const PATIENCE_MS = 15_000;
 
 const folder = t.testdir();
 const recording = join(folder, 'a.pcapng');

@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-computer.ts';
+import { notLinux, serviceComputer } from '../../fixtures/service-computer.ts';
 import { until } from '../../lab/until.ts';
 
-const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
+const OPTIONS = { skip: notLinux };
 
 t.test('opening twice at once starts one peer and opens a login link each time', OPTIONS, async (t) => {
   const { data, env, run, read, standIn, processes } = serviceComputer(t, { DISPLAY: ':99' });
@@ -17,15 +17,13 @@ t.test('opening twice at once starts one peer and opens a login link each time',
   const links = clicks.map(({ stdout }) => /http:\S+/.exec(stdout)?.[0] ?? 'no link');
   await until(
     'the browser has both links',
-    PATIENCE_MS,
     () => read('opened'),
     (text) => links.every((link) => text.includes(link)),
   );
   t.equal(new Set(links.map((link) => new URL(link).origin)).size, 1);
-  await until('one peer and its supervisor remain', PATIENCE_MS, processes, ({ length }) => length === 2);
+  await until('one peer and its supervisor remain', processes, ({ length }) => length === 2);
   await until(
     'the log is written',
-    PATIENCE_MS,
     () => read(join(data, 'logs/spotify-peer.log')),
     (log) => log.includes('web app'),
   );
@@ -39,7 +37,6 @@ t.test('opening twice at once starts one peer and opens a login link each time',
   // On a busy computer, the second click's peer may only get going once the first has stopped.
   await until(
     'nothing is left after stop',
-    PATIENCE_MS,
     () => run('stop').then(processes),
     ({ length }) => length === 0,
   );
@@ -53,7 +50,6 @@ t.test('the reason for a failed start is printed and shown on the desktop', OPTI
   t.match(await run('open'), { code: 1, stderr: /^spotify-peer: couldn't start: .*settings\.json.*\n$/ });
   await until(
     'the notification appears',
-    PATIENCE_MS,
     () => read('notified'),
     (text) => text.includes('settings.json'),
   );

@@ -9,7 +9,6 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { memorySource, replaceAudio } from '../../fixtures/parts/memory-source.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONG = Buffer.from('a whole song');
@@ -68,7 +67,6 @@ t.test('Ctrl-C leaves nothing of a song that was being written', async (t) => {
   const exit = once(child, 'exit');
   await until(
     'it writes',
-    SOON_MS,
     () => readdir(folder),
     (names) => names.includes('song.mp3.part'),
   );

@@ -12,7 +12,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { writeScript } from '../../fixtures/speakers/mpv.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SECONDS = 120;
@@ -59,7 +59,6 @@ async function placeOf(profile: string): Promise<{ title: unknown; seconds: numb
 const reaches = (profile: string, title: string, seconds: number): Promise<unknown> =>
   until(
     `the place is in ${title}, after ${seconds} seconds`,
-    SOON_MS,
     () => placeOf(profile),
     (place) => place.title === title && place.seconds > seconds,
   );
@@ -103,7 +102,7 @@ class Terminal {
 
   async playsPast(seconds: number): Promise<void> {
     const read = async (): Promise<number> => Number(await this.tell('get_property', 'time-pos').catch(() => 0));
-    await until(`it is just past ${seconds} seconds`, SOON_MS, read, (at) => at > seconds + 0.5 && at < seconds + 30);
+    await until(`it is just past ${seconds} seconds`, read, (at) => at > seconds + 0.5 && at < seconds + 30);
   }
 }
 
@@ -139,7 +138,6 @@ t.test('a paused terminal gives way to what was heard elsewhere since', withMpv,
   await terminal.tell('set_property', 'pause', false);
   await until(
     'it has moved',
-    SOON_MS,
     () => terminal.playing,
     ({ length }) => length > 1,
   );
@@ -154,7 +152,6 @@ t.test('the following episode starts at its own place', withMpv, async (t) => {
   const terminal = new Terminal(t, 'Clara', '--album', 'talk');
   await until(
     'it goes on',
-    SOON_MS,
     () => terminal.playing,
     ({ length }) => length > 1,
   );

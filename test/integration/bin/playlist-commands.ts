@@ -8,7 +8,7 @@ import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { quickly, run } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test(
@@ -59,7 +59,6 @@ t.test(
     await put('03 Third.flac', 'Third', 380);
     await until(
       'the third song has come',
-      SOON_MS,
       () => songsOf(peer),
       ({ length }) => length === 3,
     );

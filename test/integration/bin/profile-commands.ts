@@ -3,7 +3,6 @@ import t from 'tap';
 import { addPeople } from '../../fixtures/private-house.ts';
 import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('the profile is remembered, and --profile overrides it once', async (t) => {
@@ -63,8 +62,8 @@ t.test('edit --genre changes the genre until it is undone', async (t) => {
   const { run, attempt } = await commandHouse(t);
   const genres = async (): Promise<string> => (await attempt('genres')).stdout;
   t.match(await run('edit', 'beta', '--genre', 'Sea', 'Shanty'), /genre Sea Shanty/);
-  await until('the genre is listed', SOON_MS, genres, (text) => text.includes('Sea Shanty'));
+  await until('the genre is listed', genres, (text) => text.includes('Sea Shanty'));
   t.match(await run('edit'), /Beta: genre Sea Shanty/);
   await run('edit', 'beta', '--undo');
-  await until('the genre is gone', SOON_MS, genres, (text) => !text.includes('Sea Shanty'));
+  await until('the genre is gone', genres, (text) => !text.includes('Sea Shanty'));
 });

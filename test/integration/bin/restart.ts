@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND } from '../../fixtures/released.ts';
-import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
@@ -46,7 +46,6 @@ function computer(t: Test) {
     child.stdout.on('data', (text) => (output += text));
     await until(
       'the scan is over',
-      SOON_MS,
       () => output,
       (text) => /songs? shared/.test(text) && /http:\/\/127/.test(text),
     );
@@ -101,7 +100,7 @@ t.test('a remembered speaker without mpv is a warning, and the music is shared',
 for (const release of [FIRST, SECOND] as const) {
   t.test(
     `the first plain start after an upgrade from ${release} keeps its songs`,
-    { skip: releasedMissing(), timeout: 240_000 },
+    { skip: releasedMissing() },
     async (t) => {
       const { start } = computer(t);
       await start(['usb', 'nas'], { program: releasedProgram(release) });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { accessProblems } from '../../../bin/service/access-problems.ts';
 import { launchAgent } from '../../../bin/service/launchd.ts';
-import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-computer.ts';
+import { notLinux, serviceComputer } from '../../fixtures/service-computer.ts';
 
 /** Makes loopback look like a LAN. The file `denied` takes permissions away from the service, but not the terminal. */
 const SANDBOX = `
@@ -25,7 +25,7 @@ if (process.argv[2] === 'start') {
   }
   syncBuiltinESMExports();
 }`;
-const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
+const OPTIONS = { skip: notLinux };
 
 t.test('installing succeeds only once the service can send and read', OPTIONS, async (t) => {
   const { home, loopback, run, peerPid } = serviceComputer(t);

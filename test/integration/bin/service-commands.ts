@@ -4,18 +4,18 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { userUnit } from '../../../bin/service/systemd-unit.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-computer.ts';
+import { notLinux, serviceComputer } from '../../fixtures/service-computer.ts';
 import { until } from '../../lab/until.ts';
 
 const UNIT = '.config/systemd/user/spotify-peer.service';
-const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
+const OPTIONS = { skip: notLinux };
 
 t.test('the service takes over from a terminal, can be replaced, and leaves the data behind', OPTIONS, async (t) => {
   const key = 'seven purple otters juggle quietly';
   const { home, data, env, loopback, run, read, standIn, peerPid } = serviceComputer(t);
   mkdirSync(join(home, 'songs'));
   const inTerminal = run('start', ...loopback);
-  await until('the peer runs', PATIENCE_MS, peerPid, Boolean);
+  await until('the peer runs', peerPid, Boolean);
 
   env.SPOTIFY_PEER_NETWORK_KEY = key;
   const first = await run('service', 'install', 'songs', '--name=kitchen', '--cache=5MB', ...loopback);
@@ -43,7 +43,6 @@ t.test('the service takes over from a terminal, can be replaced, and leaves the 
   await run('stop');
   await until(
     'the service manager has noticed',
-    PATIENCE_MS,
     () => existsSync(join(home, 'active')),
     (isActive) => !isActive,
   );

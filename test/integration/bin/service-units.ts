@@ -114,18 +114,14 @@ function connectDisk({ data }: Job): void {
   writeFileSync(dataMarker(data), '');
 }
 
-t.test(
-  'the supervisor waits for the data folder, restarts a crash and accepts a stop',
-  { timeout: 120_000 },
-  async (t) => {
-    const job = exiting(t, [1, 0]);
-    const supervised = supervise(job, new AbortController().signal);
-    connectDisk(job);
-    await supervised;
-    t.match(readFileSync(logFile(job.data), 'utf8'), /reason 1[^]*restarting in 1 s[^]*stopped\n$/);
-    t.equal(await readFailure(job.data), undefined);
-  },
-);
+t.test('the supervisor waits for the data folder, restarts a crash and accepts a stop', async (t) => {
+  const job = exiting(t, [1, 0]);
+  const supervised = supervise(job, new AbortController().signal);
+  connectDisk(job);
+  await supervised;
+  t.match(readFileSync(logFile(job.data), 'utf8'), /reason 1[^]*restarting in 1 s[^]*stopped\n$/);
+  t.equal(await readFailure(job.data), undefined);
+});
 
 t.test('the supervisor gives up on wrong usage and keeps the reason', async (t) => {
   const job = exiting(t, [2, 0]);

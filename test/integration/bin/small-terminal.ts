@@ -10,7 +10,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
-import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const COLUMNS = 80;
@@ -41,7 +41,7 @@ for (const hasDesktop of [true, false]) {
     if (hasDesktop) await writeFile(join(music, 'Morning.wav'), wav({ seconds: 1 }));
     const where = ['--network', networkOf(t), '--interface', LOOPBACK_NAME, '--port', '0', '--http', '127.0.0.1:0'];
     const start = openTerminal(t, ['start', music, '--data', data, ...where], { DISPLAY: hasDesktop ? ':0' : '' });
-    await until('the scan is over', SOON_MS, start.shown, (text) => /^ {2}music /m.test(text));
+    await until('the scan is over', start.shown, (text) => /^ {2}music /m.test(text));
     const status = await openTerminal(t, ['status', '--data', data]).closed;
     const json = await openTerminal(t, ['status', '--json', '--data', data]).closed;
     await run('stop', '--data', data);

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { userUnit } from '../../../bin/service/systemd-unit.ts';
 import { runningPeer } from '../../../bin/service/wait-for-peer.ts';
-import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-computer.ts';
+import { notLinux, serviceComputer } from '../../fixtures/service-computer.ts';
 import { until } from '../../lab/until.ts';
 
-const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
+const OPTIONS = { skip: notLinux };
 
 async function started(t: Test, env: NodeJS.ProcessEnv = {}) {
   const computer = serviceComputer(t, env);
@@ -17,7 +17,7 @@ async function started(t: Test, env: NodeJS.ProcessEnv = {}) {
   standIn('loginctl', 'echo "$*" >>"$HOME/calls"');
   const ended = run('start', '--name=kitchen', '--roles=none', ...loopback);
   const connect = () => runningPeer(data).catch(() => undefined);
-  const client = async () => (await until('the peer responds', PATIENCE_MS, connect, Boolean)).value!;
+  const client = async () => (await until('the peer responds', connect, Boolean)).value!;
   return {
     ...computer,
     ended,

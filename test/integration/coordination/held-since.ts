@@ -1,7 +1,7 @@
 // How long a role has been held, as each machine tells it.
 import t from 'tap';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const EARLIER_MS = 3_000;
@@ -11,7 +11,6 @@ t.test('a machine that came later tells the same time as the holder', async (t) 
   const heldMs = async (peer: typeof first): Promise<number> => (await peer.core.status()).leases.users?.heldMs ?? 0;
   await until(
     'it has held a role for a while',
-    SOON_MS,
     () => heldMs(first),
     (ms) => ms > EARLIER_MS,
   );
@@ -19,7 +18,6 @@ t.test('a machine that came later tells the same time as the holder', async (t) 
   const times = (): Promise<number[]> => Promise.all([first, later].map(heldMs));
   const { value } = await until(
     'both tell the same',
-    SOON_MS,
     times,
     ([one = 0, other = 0]) => other > 0 && Math.abs(one - other) < EARLIER_MS / 2,
   );

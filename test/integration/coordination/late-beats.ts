@@ -3,19 +3,19 @@ import t from 'tap';
 import type { Beat } from '../../../lib/protocol/messages.ts';
 import type { Heard } from '../../../peer/transport/transport.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a beat that was sent from another LAN has no say in the election', async (t) => {
   const desktop = await settledPeer(t, await home(t));
   const { neighbours, roles } = await desktop.core.session();
-  await until('the desktop is the coordinator', SOON_MS, () => roles.coordinator, Boolean);
+  await until('the desktop is the coordinator', () => roles.coordinator, Boolean);
   let latest: (Heard & { readonly message: Beat }) | undefined;
   neighbours.on('message', ({ message, ...sender }) => {
     if (message.kind === 'beat' && message.pulse.coordinator !== null) latest = { ...sender, message };
   });
   await settledPeer(t, await home(t));
-  await until('the laptop follows it', SOON_MS, () => latest, Boolean);
+  await until('the laptop follows it', () => latest, Boolean);
 
   const { peer, bootId, message } = latest as NonNullable<typeof latest>;
   const { number, term } = message.pulse;

@@ -15,7 +15,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { type Programs, PROGRAMS } from '../../../peer/services/programs.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
-import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A coordinator, and who holds a role. */
@@ -66,16 +66,15 @@ async function hearBeats(t: Test): Promise<{ readonly at: number; readonly port:
   return heard;
 }
 
-
 t.test('an endless loop in a service delays no beat; the service is restarted, then its role moves with the reason', async (t) => {
   const heard = await hearBeats(t);
   const { peer: a, told } = await start(t, 'a');
-  const { ms } = await until('alone, it holds all that it may', SOON_MS, () => a.core.status(), ({ roles }) => ROLES_HERE.every((role) => roles[role] === a.core.id));
+  const { ms } = await until('alone, it holds all that it may', () => a.core.status(), ({ roles }) => ROLES_HERE.every((role) => roles[role] === a.core.id));
   t.comment(`alone, it held ${ROLES_HERE} ${ms} ms after it was ready`);
   // only this one has said anything yet
   const ports = new Set(heard.map(({ port }) => port));
   const { peer: b, told: toldB } = await start(t, 'b');
-  await until('they know each other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.core.status())), (both) =>
+  await until('they know each other', () => Promise.all([a, b].map((peer) => peer.core.status())), (both) =>
     both.every(({ members, coordinator }) => members.some(({ state }) => state === 'alive') && coordinator?.id === a.core.id));
   const call = caller(t);
   t.match(await call(a, 'users', 'work'), { value: 'done', coordinator: a.core.id });
@@ -88,10 +87,10 @@ t.test('an endless loop in a service delays no beat; the service is restarted, t
     await call(a, 'music', 'work');
     t.equal(failures().length, round - 1, 'another role is served while the loop is still running');
     await looping;
-    await until(`failure ${round}`, SOON_MS, failures, (all) => all.length >= round);
+    await until(`failure ${round}`, failures, (all) => all.length >= round);
     if (round < 3) t.equal((await call(a, 'users', 'work')).value, 'done', 'restarted, it works again');
   }
-  await until('the role is held by the other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.core.status())), (both) => both.every(({ roles }) => roles.users === b.core.id));
+  await until('the role is held by the other', () => Promise.all([a, b].map((peer) => peer.core.status())), (both) => both.every(({ roles }) => roles.users === b.core.id));
   const loopedUntil = performance.now();
 
   const reason = 'users: did not respond for 2 s';

@@ -41,7 +41,6 @@ import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { until } from '../../lab/until.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
-const SOON_MS = 10_000;
 const [ANN, BEN] = ['a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId];
 // each has machines of its own, and waits for most of the time
 t.jobs = TESTS_AT_ONCE;
@@ -313,7 +312,7 @@ async function machine(
 
 const request = ({ description: { song, file } }: Made, token: FencingToken = TOKEN): unknown => copyParams({ token, songs: [{ song, file }] });
 const isCopied = (it: Machine, { description: { payload, file } }: Made): Promise<unknown> =>
-  until('it is copied', SOON_MS, () => it.cache.complete(payload) && it.cache.filesOf(payload).includes(file), Boolean);
+  until('it is copied', () => it.cache.complete(payload) && it.cache.filesOf(payload).includes(file), Boolean);
 
 const songOf = async (it: Machine, { description }: Made): Promise<Song> => (await it.catalog.song(description.song)) as Song;
 
@@ -374,7 +373,7 @@ t.test('a copy that rots is fetched again, and so is what an earlier start had w
   await file.write(Buffer.from('rotten'), 0, 6, size - 6);
   await file.close();
   for (let index = 0; index < chunkCount(one.song.bytes.byteLength); index++) await it.cache.read(payload, index);
-  await until('it is fetched again', SOON_MS, () => it.brought.length, (times) => times === 2);
+  await until('it is fetched again', () => it.brought.length, (times) => times === 2);
   await isCopied(it, one);
   await it.cache.delete(payload);
   await fillCache(it.cache, one.song, [0]);
@@ -585,7 +584,7 @@ t.test('who unpins a song while its new file is being pinned has it unpinned, an
     await store(...row);
   };
   await retag();
-  t.ok(await (await until('it is unpinned', SOON_MS, () => unpinned, Boolean)).value);
+  t.ok(await (await until('it is unpinned', () => unpinned, Boolean)).value);
   t.same([...(await PinStore.open(it.database, 'home')).pins], []);
   for (const one of [payload, after.description.payload]) t.notOk(it.copies.pins.has(one));
 });
@@ -599,7 +598,7 @@ t.test('a pin whose file is deleted while the program runs is fetched again, and
   await it.openFiles.close(); // so that its file is opened anew
   await unlink(join(it.folder, chunksName(payload)));
   t.equal(await it.cache.read(payload, 0), null);
-  await until('it is asked for', SOON_MS, () => it.brought.length, (times) => times === 2);
+  await until('it is asked for', () => it.brought.length, (times) => times === 2);
   await isCopied(it, one);
   it.gate = Promise.reject(new PeerError('SONG_UNAVAILABLE', 'its machine fails'));
   it.gate.catch(() => undefined);
@@ -607,7 +606,7 @@ t.test('a pin whose file is deleted while the program runs is fetched again, and
   await file.write(Buffer.from('rotten'), 0, 6, 5_000);
   await file.close();
   t.equal(await it.cache.read(payload, 0), null);
-  await until('it waits and says why', SOON_MS, async () => it.copies.pins.reasonOf(await songOf(it, one), payload), (reason) => reason === 'its machine fails');
+  await until('it waits and says why', async () => it.copies.pins.reasonOf(await songOf(it, one), payload), (reason) => reason === 'its machine fails');
   t.equal(await stateOf(it, one), 'waiting');
   it.aheadMs = 60_000;
   t.same(decodeRoom(await it.ask(ROOM_METHOD, [])).payloads, [], 'as a pin, which alone is tried for ever, and no copy under way');
@@ -640,7 +639,7 @@ t.test('a song does not go before it has what surrounds it, and where nothing ca
   let open = (): void => undefined;
   it.edgesGate = new Promise((resolve) => (open = resolve));
   await it.ask(COPY_METHOD, request(one));
-  await until('its sound is here', SOON_MS, () => it.cache.complete(one.description.payload), Boolean);
+  await until('its sound is here', () => it.cache.complete(one.description.payload), Boolean);
   await worthOf(it, one.description);
   for (const { song } of others) await fillCache(it.cache, song);
   t.ok(it.cache.complete(one.description.payload));
@@ -649,7 +648,7 @@ t.test('a song does not go before it has what surrounds it, and where nothing ca
   Object.defineProperty(it.cache, 'takes', { value: false });
   const pin = await it.has(ANN, 1_000);
   await it.copies.pins.pin(await songOf(it, pin));
-  await until('it has failed', SOON_MS, () => stateOf(it, pin), (state) => state === 'waiting');
+  await until('it has failed', () => stateOf(it, pin), (state) => state === 'waiting');
   t.match(it.copies.pins.reasonOf(await songOf(it, pin), pin.description.payload), /for copies is not writable/);
 });
 
@@ -663,7 +662,7 @@ t.test('a database that cannot be read while something is mended is told of, and
   const encoding = it.catalog.encoding.bind(it.catalog);
   it.catalog.encoding = async () => Promise.reject(new PeerError('DATA_FOLDER_UNUSABLE', 'the disk gives an error'));
   it.copies.copyGone(one.description.payload);
-  await until('it is told', SOON_MS, () => it.troubles, (troubles) => (troubles?.length ?? 0) > 0);
+  await until('it is told', () => it.troubles, (troubles) => (troubles?.length ?? 0) > 0);
   it.catalog.encoding = encoding;
 });
 
@@ -881,7 +880,7 @@ t.test('nobody relies on the originals of a computer with lost songs', { buffere
   }
   await fillCache(it.cache, mine.song);
   const isCopyKept = (): boolean => it.copies.eviction.judge(mine.description.payload) === 'last';
-  await until('the copy may be evicted', SOON_MS, isCopyKept, (isKept) => !isKept);
+  await until('the copy may be evicted', isCopyKept, (isKept) => !isKept);
 
   it.lostPaths = ['/music/lost.flac'];
   it.hasUnannouncedLosses = true;
@@ -912,7 +911,7 @@ t.test('the newest word on how many copies there are counts, and one that cannot
   const it = await machine(t);
   t.equal(it.copies.wanted, COPIES_DEFAULT);
   await it.says(ANN, COPIES_SETTING, COPIES.encode({ machines: 4 }));
-  await until('it is taken', SOON_MS, () => it.copies.wanted, (wanted) => wanted === 4);
+  await until('it is taken', () => it.copies.wanted, (wanted) => wanted === 4);
   t.equal(await it.copies.setWanted(1), 'local only');
   t.equal(it.copies.wanted, 1);
 });
@@ -938,7 +937,7 @@ t.test('of two readings of the setting the later one counts, however long the fi
   // time enough for one that would not wait for the first
   await new Promise((resolve) => setTimeout(resolve, 50));
   disk.store.release();
-  await until('it is taken', SOON_MS, () => it.copies.wanted, (wanted) => wanted === 4);
+  await until('it is taken', () => it.copies.wanted, (wanted) => wanted === 4);
   await new Promise((resolve) => setTimeout(resolve, 20));
   t.equal(it.copies.wanted, 4);
 });

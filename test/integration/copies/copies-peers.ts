@@ -33,10 +33,10 @@ import {
   networkOf,
   original,
   songsOf,
-  SOON_MS,
   startPeerOf,
   tags,
 } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { until } from '../../lab/until.ts';
 
 // each has a network of its own, and waits for most of the time
@@ -45,7 +45,7 @@ t.jobs = TESTS_AT_ONCE;
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> => startPeerOf(t, home, { cacheBytes: 100e6, ...options });
 
 const onMachines = (peer: Peer, songs: number, machines: number): Promise<unknown> =>
-  until(`${peer.core.name} counts ${songs} songs on ${machines} machines`, SOON_MS, async () => [(await peer.core.status()).copies, await songsOf(peer)] as const, ([copies, found]) =>
+  until(`${peer.core.name} counts ${songs} songs on ${machines} machines`, async () => [(await peer.core.status()).copies, await songsOf(peer)] as const, ([copies, found]) =>
     found.length === songs && found.every((song) => song.machines === machines) && copies?.songs[String(machines)] === songs && copies.toDo === 0);
 
 t.test('every song is soon on two machines, and when one of three is gone for ever all play on, byte by byte, and are soon on two again', { buffered: true }, async (t) => {
@@ -100,10 +100,10 @@ t.test('a machine copies nothing while somebody at another listens to what it ha
     }
   })();
   const a = await start(t, one, { name: 'a' });
-  await until('b knows the songs', SOON_MS, () => songsOf(b), ({ length }) => length === 3);
+  await until('b knows the songs', () => songsOf(b), ({ length }) => length === 3);
   const control = await stranger(t, b, 'control');
   const room = async () => decodeRoom(await control.connection.request(ROOM_METHOD, []));
-  await until('b has been asked to copy them', SOON_MS, room, ({ payloads }) => payloads.length === 3);
+  await until('b has been asked to copy them', room, ({ payloads }) => payloads.length === 3);
   await background.idle();
   t.equal((await b.core.status()).cache.songs, 0);
   listening = false;
@@ -121,7 +121,7 @@ t.test('a peer whose copies are held back makes them only once they are released
   const held = await start(t, two, { background });
   const { connection, streams } = await stranger(t, held, 'control');
   const room = async () => decodeRoom(await connection.request(ROOM_METHOD, []));
-  await until('it has been asked to copy the song', SOON_MS, room, ({ payloads }) => payloads.length === 1);
+  await until('it has been asked to copy the song', room, ({ payloads }) => payloads.length === 1);
   await streams.close();
   await background.idle();
   t.equal((await held.core.status()).cache.songs, 0);
@@ -148,7 +148,7 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   const file = wav({ seconds: 1, frequency: 400, tags: tags('Only here') });
   await writeFile(join(one.music, 'x.wav'), file);
   const a = await start(t, one, { name: 'a' });
-  await until('a has scanned its song', SOON_MS, () => songsOf(a), ({ length }) => length === 1);
+  await until('a has scanned its song', () => songsOf(a), ({ length }) => length === 1);
   t.match(await command(one, 'house', 'set', 'copies', '1'), { code: 0, stdout: /^Songs will no longer be copied/ });
   t.match(await command(one, 'house', 'set', 'copies', '0x2'), { code: 2, stderr: /from 1 to 8/ });
   const interrupted = async (...args: readonly string[]): Promise<{ readonly code: number | null; readonly stdout: string }> => {
@@ -156,7 +156,7 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
     t.teardown(() => child.kill('SIGKILL'));
     let stdout = '';
     child.stdout.on('data', (text) => (stdout += text));
-    await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
+    await until('it is said', async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     child.kill('SIGINT');
     const [code] = (await once(child, 'close')) as [number | null];
     await (await a.core.session()).copiesApi.setLeaving(false);
@@ -167,7 +167,7 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   t.equal(code, 1);
   t.match(JSON.parse(stdout), { leaving: true, total: 1, others: 0, scanning: false });
   const b = await start(t, two, { name: 'b' });
-  await until('b knows the song and the setting', SOON_MS, async () => [(await songsOf(b)).length, (await b.core.network.show()).copies], ([songs, copies]) => songs === 1 && copies === 1);
+  await until('b knows the song and the setting', async () => [(await songsOf(b)).length, (await b.core.network.show()).copies], ([songs, copies]) => songs === 1 && copies === 1);
   t.match(await command(two, 'safe', 'a'), { code: 1, stdout: /^Without a, 1 song would be lost .*:\n {2}Only here by Somebody\n$/ });
   t.match(await command(one, 'events', '--json'), { stdout: /"setting":"copies"/ });
   const left = await command(one, 'retire');
@@ -186,7 +186,7 @@ t.test('who waits to leave is told when that is over because the machine changed
   const a = await start(t, one, { name: 'a' });
   for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another house/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /retire --cancel/]] as const) {
     const left = command(one, 'retire');
-    await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
+    await until('it is said', async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();
     t.match(await left, { code: 1, stdout: reason });
   }
@@ -199,15 +199,15 @@ t.test('whose music folder is missing confirms nothing: who leaves is told so, a
   const [a, b] = [await start(t, one, { name: 'a', cacheBytes: 0 }), await start(t, two, { name: 'b' })];
   for (const peer of [a, b]) await onMachines(peer, 1, 2);
   const says = (missing: number): Promise<unknown> =>
-    until('b knows of the folder', SOON_MS, async () => (await b.core.session()).copiesApi.safe(b.core.id), ({ foldersMissing, vanishing }) => foldersMissing.length === missing && vanishing?.total === missing);
+    until('b knows of the folder', async () => (await b.core.session()).copiesApi.safe(b.core.id), ({ foldersMissing, vanishing }) => foldersMissing.length === missing && vanishing?.total === missing);
   await rename(one.music, `${one.music}-unplugged`);
   await says(1);
   await (await b.core.session()).copiesApi.setLeaving(true);
-  await until('b is in sync', SOON_MS, async () => (await b.core.session()).copiesApi.leaving(), ({ inSync, total }) => inSync === 1 && total === 1);
+  await until('b is in sync', async () => (await b.core.session()).copiesApi.leaving(), ({ inSync, total }) => inSync === 1 && total === 1);
   t.match(await (await b.core.session()).copiesApi.leaving(), { total: 1, unconfirmed: 0, foldersMissing: [{ id: a.core.id, name: 'a' }] });
   await rename(`${one.music}-unplugged`, one.music);
   await says(0);
-  await until('b may go', SOON_MS, async () => (await b.core.session()).copiesApi.leaving(), ({ total, unconfirmed, foldersMissing }) => total + unconfirmed + foldersMissing.length === 0);
+  await until('b may go', async () => (await b.core.session()).copiesApi.leaving(), ({ total, unconfirmed, foldersMissing }) => total + unconfirmed + foldersMissing.length === 0);
 });
 
 t.test('a pinned song is there without its owner, also after a restart', { buffered: true }, async (t) => {
@@ -219,13 +219,13 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   // Set before b arrives, or b may already be copying the song that it doesn't pin.
   await (await a.core.session()).copiesApi.setCopies(1);
   const b = await start(t, two);
-  await until('b knows them', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
+  await until('b knows them', () => songsOf(b), (songs) => songs.length === 2);
   t.match(await command(two, 'pin'), { code: 0, stdout: /^You haven't chosen any songs/ });
   t.match(await command(two, 'pin', 'nothing'), { code: 4, stderr: /no song matches/ });
   t.match(await command(two, 'pin', ''), { code: 2, stderr: /specify search terms/ }, 'a search for nothing finds everything');
   t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song\. It is being copied/ });
   t.match(await command(one, 'pin', 'rain', 'song'), { code: 0, stdout: /already in a music folder on this computer/ });
-  await until('it is here', SOON_MS, async () => (await b.core.session()).copiesApi.pins(), ([pin]) => pin?.state === 'here');
+  await until('it is here', async () => (await b.core.session()).copiesApi.pins(), ([pin]) => pin?.state === 'here');
   await Promise.all([a.stop(), b.stop()]);
   let again = await start(t, two);
   t.match(await (await again.core.session()).copiesApi.pins(), [{ title: 'Rain song', state: 'here' }]);
@@ -290,14 +290,14 @@ t.test('the song that comes next is here before the one that plays ends', { buff
   const a = await start(t, owner, { name: 'owner' });
   await (await a.core.session()).copiesApi.setCopies(1);
   const b = await start(t, listener, { name: 'listener' });
-  const { value: found } = await until('the listener knows the songs', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
+  const { value: found } = await until('the listener knows the songs', () => songsOf(b), (songs) => songs.length === 2);
   const id = (title: string): string => found.find((song) => song.title === title)?.id as string;
   const source = (await b.core.audio(id('Now') as SongId, { original: false, next: id('Next') as SongId })) as AudioSource;
-  for await (const _ of source.read(0, source.bytes, AbortSignal.timeout(SOON_MS)));
-  await until('both are here whole', SOON_MS, () => songsOf(b), (songs) => songs.every(({ providers }) => providers.includes(b.core.id)));
+  for await (const _ of source.read(0, source.bytes, AbortSignal.timeout(PATIENCE_MS)));
+  await until('both are here whole', () => songsOf(b), (songs) => songs.every(({ providers }) => providers.includes(b.core.id)));
   await a.stop();
   const next = (await b.core.audio(id('Next') as SongId, { original: false })) as AudioSource;
   let bytes = 0;
-  for await (const part of next.read(0, next.bytes, AbortSignal.timeout(SOON_MS))) bytes += part.byteLength;
+  for await (const part of next.read(0, next.bytes, AbortSignal.timeout(PATIENCE_MS))) bytes += part.byteLength;
   t.equal(bytes, next.bytes, 'and what a decoder needs before its sound');
 });

@@ -8,7 +8,6 @@ import { until } from '../../lab/until.ts';
 
 /** Enough for a copier to ask for more. */
 const SONGS_EACH = 20;
-const PATIENCE_MS = 120_000;
 
 for (const isOldDirector of [true, false]) {
   const title = `all songs are copied when 0.9 ${isOldDirector ? 'plans the copies' : 'only copies'}`;
@@ -23,8 +22,6 @@ for (const isOldDirector of [true, false]) {
     const roles = ['--roles', isOldDirector ? 'music' : 'recommendations'];
     await startProgram(t, program, [old.music, '--data', old.data, ...network, ...roles]);
     const protectedSongs = async () => (await peer.core.status()).copies?.protected;
-    await t.resolves(
-      until('all songs are protected', PATIENCE_MS, protectedSongs, (songs) => songs === 2 * SONGS_EACH),
-    );
+    await t.resolves(until('all songs are protected', protectedSongs, (songs) => songs === 2 * SONGS_EACH));
   });
 }

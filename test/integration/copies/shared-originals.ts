@@ -13,7 +13,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { protectionIs } from '../../fixtures/backups/protection.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { uploadTo } from '../../fixtures/clients/uploading.ts';
-import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function onOneNas(t: Test, music: string, options: Partial<PeerOptions>): Promise<[Computer, Computer]> {
@@ -60,7 +60,7 @@ t.test('an upload to a shared folder may only be deleted once it has a spare', a
   const { id } = await uploadTo(desk.peer.httpUrl, files);
   await laptop.run('folders', 'rescan');
   const when = async (holds: (upload: UploadJson) => boolean) =>
-    (await until('there is a verdict', SOON_MS, () => desk.api.get(`uploads/${id}`), holds)).value;
+    (await until('there is a verdict', () => desk.api.get(`uploads/${id}`), holds)).value;
   const read = await when(({ holders }) => holders.filter(({ verified }) => verified === 1).length === 2);
   t.match(read, { mayDelete: 'nothing', isCopying: true, results: [{ verified: 1 }] });
   background.release('copies');

@@ -7,7 +7,7 @@ import { shortfallOf } from '../../../peer/copies/planning/shortfall.ts';
 import { musicOn } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, original, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { until } from '../../lab/until.ts';
 
@@ -82,7 +82,6 @@ t.test('a shortfall is named everywhere, favourites get the space, and the sugge
   }
   await until(
     'the log warns',
-    SOON_MS,
     async () => nas.events,
     (events) => events.some(({ event }) => event === 'shortfall'),
   );

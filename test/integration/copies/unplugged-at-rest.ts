@@ -8,7 +8,7 @@ import { SONG_BYTES, writeSong } from '../../fixtures/faults/damage.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
 import { unplug } from '../../fixtures/faults/unplug.ts';
 import { home } from '../../fixtures/whole-peer.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const RESTS_SOON = { activeForMs: 3_000 };
 
@@ -21,7 +21,7 @@ async function restingHouse(t: Test) {
   await protectedSongs(hall, 1);
   const { members, cache } = await hall.peer.core.session();
   const readPace = async () => members.pace;
-  await until('the house rests', SOON_MS, readPace, (pace) => pace === 'resting');
+  await until('the house rests', readPace, (pace) => pace === 'resting');
   return { attic, hall, members, cache: cache.chunks, copies: cache.chunks.completed() };
 }
 
@@ -55,7 +55,7 @@ t.test('music that is added to a resting house gets a copy', async (t) => {
   const { attic, hall } = await restingHouse(t);
   const sessions = await Promise.all([attic, hall].map(({ peer }) => peer.core.session()));
   const hasLease = (): boolean => sessions.some(({ roles }) => roles.holds('music'));
-  await until('the lease for planning copies has run out', SOON_MS, hasLease, (isRunning) => !isRunning);
+  await until('the lease for planning copies has run out', hasLease, (isRunning) => !isRunning);
 
   await writeFile(join(attic.music, 'new.flac'), song(1));
   await t.resolves(protectedSongs(hall, 2));

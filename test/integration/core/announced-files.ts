@@ -12,7 +12,7 @@ import { flac } from '../../fixtures/audio.ts';
 import { shownPathsIn } from '../../fixtures/folder-registers.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Files with the same `frequency` have the same audio. */
@@ -74,7 +74,6 @@ async function machine(t: Test, files: Record<string, Buffer | string>) {
     async expect(...titles: string[]): Promise<void> {
       await until(
         titles.join(', '),
-        SOON_MS,
         () => announced(peer),
         (now) => isDeepStrictEqual(now, titles),
       );
@@ -211,7 +210,7 @@ t.test('after a restart that found nothing new, the next one notices every kind 
       return companionsOf(details);
     });
   };
-  await until('the sidecars are read', SOON_MS, sidecars, (now) => isDeepStrictEqual(now, [isNew, isNew, [], []]));
+  await until('the sidecars are read', sidecars, (now) => isDeepStrictEqual(now, [isNew, isNew, [], []]));
   await it.expect(
     ...['Added', 'Added C', 'Added D', 'Changed 2', 'Changed C', 'Changed D'],
     ...['Damaged', 'Damaged A (gone)', 'Damaged B (gone)', 'Removed (gone)', 'Removed A (gone)', 'Removed B (gone)'],
@@ -219,5 +218,5 @@ t.test('after a restart that found nothing new, the next one notices every kind 
   );
   t.match((await it.peer().core.status()).verification?.damagedSongs, [{ title: 'Damaged' }]);
   const paths = ['songs/Added.flac', 'songs/Changed.flac', 'songs/Damaged.flac'];
-  await until('the shown folder follows', SOON_MS, shown, (now) => isDeepStrictEqual(now, paths));
+  await until('the shown folder follows', shown, (now) => isDeepStrictEqual(now, paths));
 });

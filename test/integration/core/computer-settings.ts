@@ -10,7 +10,7 @@ import { findProgram } from '../../../lib/programs.ts';
 import { parseSoundCards } from '../../../peer/core/this-computer/sound-cards.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
@@ -20,7 +20,6 @@ t.test('a new name reaches the other computers and survives a restart', async (t
   const knows = (wanted: string) =>
     until(
       `hall knows ${wanted}`,
-      SOON_MS,
       () => hall.peer.core.status(),
       ({ members }) => members.some(({ name, state }) => name === wanted && state === 'alive'),
     );
@@ -58,7 +57,7 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
   );
   t.teardown(() => void child.kill('SIGKILL'));
   const exited = once(child, 'exit');
-  await until('it runs', 2 * SOON_MS, () => Client.local(data).catch(() => undefined), Boolean);
+  await until('it runs', () => Client.local(data).catch(() => undefined), Boolean);
   const client = await Client.local(data);
 
   const command = 'docker exec -it nas spotify-peer';
@@ -71,7 +70,6 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
     const speakers = (count: number) =>
       until(
         `${count} speakers`,
-        SOON_MS,
         () => client.api('GET /api/devices'),
         (devices) => JSON.stringify(devices).split('"speaker"').length - 1 === count,
       );

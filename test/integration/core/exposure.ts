@@ -6,7 +6,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { exposureNotices } from '../../../bin/output/exposure.ts';
 import { serve } from '../../fixtures/houses/http-server.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, networkNamed, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PUBLIC_CLIENTS: Record<string, string>[] = [
@@ -21,7 +21,6 @@ const noticesOf = async ({ core }: Peer) => exposureNotices((await core.status()
 const shows = (peer: Peer, pattern: RegExp) =>
   until(
     String(pattern),
-    SOON_MS,
     () => noticesOf(peer),
     (text) => pattern.test(text),
   );
@@ -56,7 +55,7 @@ t.test('closing a network lists the computers that are still open, until each ha
     const { household } = await desk.core.session();
     return [attic, nas].every(({ core }) => household.has(core.id) && desk.core.nameOf(core.id) !== '');
   };
-  await until('they have met', SOON_MS, knowsBoth, Boolean);
+  await until('they have met', knowsBoth, Boolean);
   await nas.stop();
 
   const { code } = await desk.core.network.close({ newKey: false });

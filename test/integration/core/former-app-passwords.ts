@@ -4,20 +4,19 @@ import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const shownBy = async (peer: Peer): Promise<string | null | undefined> =>
   (await peer.core.status()).network.appPassword;
 
 const passwordOf = async (peer: Peer): Promise<string> =>
-  (await until('a password is shown', SOON_MS, () => shownBy(peer), Boolean)).value as string;
+  (await until('a password is shown', () => shownBy(peer), Boolean)).value as string;
 
 const accepts = async (peer: Peer, password: string): Promise<boolean> =>
   (await new MusicApp(peer.httpUrl, { u: 'Anna', p: password }).ask('ping')).status === 'ok';
 
-const waitUntil = (what: string, check: () => Promise<boolean>): Promise<unknown> =>
-  until(what, SOON_MS, check, Boolean);
+const waitUntil = (what: string, check: () => Promise<boolean>): Promise<unknown> => until(what, check, Boolean);
 
 for (const wasAlone of [true, false]) {
   const history = wasAlone ? 'a computer that was alone' : 'a computer that drops its shared state';

@@ -9,7 +9,7 @@ import { Logins } from '../../../peer/user-data/logins.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -24,7 +24,6 @@ const namesOf = async (peer: Peer): Promise<string> =>
 const shows = (peer: Peer, names: string): Promise<unknown> =>
   until(
     `${peer.core.name} shows the accounts ${names}`,
-    SOON_MS,
     () => namesOf(peer),
     (shown) => shown === names,
   );
@@ -46,7 +45,6 @@ t.test('accounts stay out of the open network, and are there again when the hous
   await b.core.people(({ playlists }) => playlists.create({ profile: 'anna' as never, name: 'Anna' }, { name: 'Mix' }));
   await until(
     'it came',
-    SOON_MS,
     () => a.core.people(({ playlists }) => playlists.all()),
     ({ length }) => length === 1,
   );
@@ -57,7 +55,6 @@ t.test('accounts stay out of the open network, and are there again when the hous
   const neighbour = await start(t, await home(t), { name: 'neighbour' });
   await until(
     'a neighbour has all of it',
-    SOON_MS,
     () => neighbour.core.people(({ playlists }) => playlists.all()),
     ({ length }) => length === 1,
   );
@@ -72,7 +69,6 @@ t.test('accounts stay out of the open network, and are there again when the hous
   t.match(await b.core.network.open(), { open: true, accountsStayed: 2 });
   await until(
     'they are one network',
-    SOON_MS,
     () => a.core.status(),
     ({ members, network }) => network.apart?.length === 0 && members.filter(({ inSync }) => inSync).length === 2,
   );
@@ -108,7 +104,7 @@ t.test(
     t.equal(await namesOf(a), 'Anna');
     const late = await start(t, two, { name: 'b' });
     const heard = ({ network }: StatusJson): boolean => (network.dropped?.['foreign'] ?? 0) > 3;
-    const { value } = await until('the old key hears the new one', SOON_MS, () => late.core.status(), heard);
+    const { value } = await until('the old key hears the new one', () => late.core.status(), heard);
     t.notOk(value.members.some(({ state }) => state === 'alive'));
     t.equal(await namesOf(late), 'Anna,Ben', 'and learns nothing');
     await late.core.network.join(await codeOf(a));
@@ -135,5 +131,5 @@ t.test("accounts of one house never go to another one's", async (t) => {
   });
   await Promise.all([a, friend].map((peer) => shows(peer, 'Fred')));
   const playlists = () => friend.core.people((people) => people.playlists.all());
-  await until('the playlist came', SOON_MS, playlists, ({ length }) => length === 1);
+  await until('the playlist came', playlists, ({ length }) => length === 1);
 });

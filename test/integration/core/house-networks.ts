@@ -8,7 +8,7 @@ import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { FIRST, releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -25,7 +25,6 @@ const listsOf = async (peer: Peer): Promise<string> =>
 const shows = (peer: Peer, ...names: string[]): Promise<unknown> =>
   until(
     `${peer.core.name} shows ${names.join(' and ')}`,
-    SOON_MS,
     () => listsOf(peer),
     (lists) => lists === [...names].sort().join(),
   );
@@ -57,7 +56,6 @@ t.test(
     await Promise.all([a, again].map((peer) => shows(peer, 'Alone', 'Mix', 'Road')));
     await until(
       'it says what came along',
-      SOON_MS,
       () => again.core.network.show(),
       ({ came }) => came?.playlists === 3,
     );
@@ -68,7 +66,6 @@ t.test(
     }
     await until(
       'they are one network',
-      SOON_MS,
       () => a.core.status(),
       ({ members, network }) => network.apart?.length === 0 && members.some(({ inSync }) => inSync),
     );
@@ -107,7 +104,6 @@ t.test(
     await b.core.network.open();
     await until(
       'the one left behind knows where the other is',
-      SOON_MS,
       () => moved,
       ({ length }) => length > 0,
     );

@@ -7,7 +7,7 @@ import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { type Home, home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { type Home, home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 let frequency = 200;
@@ -24,7 +24,6 @@ async function folderWith({ music }: Home, name: string, ...titles: string[]): P
 const shares = (peer: Peer, ...titles: string[]) =>
   until(
     `the library is ${titles.join(', ')}`,
-    SOON_MS,
     async () => ({
       titles: (await songsOf(peer)).map(({ title }) => title).sort(),
       ...(await peer.core.status()).catalog,
@@ -36,7 +35,7 @@ t.test('the log says how many songs are shared once an added folder has been sca
   const attic = await computer(t, 'attic');
   const reported = () => attic.events.filter(({ event }) => event === 'scanned').map(({ songs }) => songs);
   await attic.run('folders', 'add', await folderWith(attic, 'added', 'One', 'Two', 'Three'));
-  await until('the scan is reported', SOON_MS, reported, (counts) => counts.length > 1);
+  await until('the scan is reported', reported, (counts) => counts.length > 1);
   t.same(reported(), [0, 3]);
 });
 

@@ -20,7 +20,7 @@ import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -99,7 +99,7 @@ class Computer {
   async syncsWith(other: Computer): Promise<void> {
     const digests = () =>
       Promise.all([this, other].map(async ({ peer }) => (await peer.core.session()).replica.digest));
-    await until('both have the same data', SOON_MS, digests, ([a, b]) => a === b);
+    await until('both have the same data', digests, ([a, b]) => a === b);
   }
 }
 
@@ -570,10 +570,10 @@ t.test('release 0.9 passes on whose backup was restored, and opens it', { skip: 
   };
   await older('network/join', { code });
   const annies = () => older('playlists?profile=Annie');
-  await until('the backup arrives', SOON_MS, annies, ({ length }) => length === 1);
+  await until('the backup arrives', annies, ({ length }) => length === 1);
   await theirs.peer.stop();
   await ours.network.join(code);
-  await until('they have synced', SOON_MS, ours.lists, ({ length }) => length === 2);
+  await until('they have synced', ours.lists, ({ length }) => length === 2);
   await ours.network.join(undefined, { bring: true });
   t.strictSame(await everyoneOn(ours), oneEach('Annie'));
   const { added } = await older('backup/restore', { file: await readFile(file, 'base64') });
@@ -620,7 +620,6 @@ t.test('merging open networks lists equal names, and neither side overrides the 
   await theirs.start();
   const { value } = await until(
     'they meet',
-    SOON_MS,
     () => ours.network.show(),
     ({ apart }) => apart.length > 0,
   );

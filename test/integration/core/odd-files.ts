@@ -8,7 +8,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { flac, id3v1, inMidStream, mp3, opus } from '../../fixtures/audio.ts';
 import { frame, latin1, tag, unsynchronise, utf16 } from '../../fixtures/music/id3v2-frames.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A sound that no other call makes, behind these tags. */
@@ -179,7 +179,6 @@ t.test('equal files in two folders are one song, shown by the better names as lo
   rmSync(join(music, 'Nora Feld'), { recursive: true });
   await until(
     'the other one is shown',
-    SOON_MS,
     () => found(peer, ''),
     ([title]) => title === 'x',
   );
@@ -202,7 +201,6 @@ t.test('a code page that a person names settles what cannot be told, and is reme
     const peer = await settledPeer(t, place, { tagEncoding });
     await until(
       `${tagEncoding ?? 'nothing said'}: it is ${title}`,
-      SOON_MS,
       () => found(peer, 'somebody'),
       ([shown]) => shown === title,
     );
@@ -234,14 +232,12 @@ t.test('another title is shown although the tag editor put the time of the file 
   write('Wrong Title');
   await until(
     'it is found',
-    SOON_MS,
     () => found(peer, ''),
     ([title]) => title === 'Wrong Title',
   );
   write('Right Title');
   await until(
     'it is read again',
-    SOON_MS,
     () => found(peer, ''),
     ([title]) => title === 'Right Title',
   );
@@ -256,7 +252,6 @@ t.test(
     writeFileSync(Buffer.concat([Buffer.from(`${music}/`), Buffer.from('Lumière.mp3', 'latin1')]), bytes);
     const { value } = await until(
       'it is found',
-      SOON_MS,
       () => songsOf(peer),
       ({ length }) => length === 1,
     );

@@ -38,10 +38,10 @@ import {
   networkOf,
   original,
   songsOf,
-  SOON_MS,
   startPeerOf,
   tags,
 } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { until } from '../../lab/until.ts';
 import { parseHoldingKey } from '../../../lib/music/song.ts';
 import { seed } from '../../fixtures/effort.ts';
@@ -57,7 +57,7 @@ const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise
 const titles = async (peer: Peer): Promise<string[]> => (await songsOf(peer)).map(({ title }) => title).sort();
 
 const shows = (peer: Peer, wanted: readonly string[]): Promise<unknown> =>
-  until(`${peer.core.name} shows ${wanted.join(', ') || 'nothing'}`, SOON_MS, () => titles(peer), (found) => found.join() === [...wanted].sort().join());
+  until(`${peer.core.name} shows ${wanted.join(', ') || 'nothing'}`, () => titles(peer), (found) => found.join() === [...wanted].sort().join());
 
 t.test('two peers on one machine find each other, and each plays what only the other has', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
@@ -71,10 +71,10 @@ t.test('two peers on one machine find each other, and each plays what only the o
   }
   const [member] = (await a.core.status()).members;
   t.match(member, { id: b.core.id, name: 'b', state: 'alive' });
-  await until('both say that they are in sync', SOON_MS, () => Promise.all([a.core.status(), b.core.status()]), (both) =>
+  await until('both say that they are in sync', () => Promise.all([a.core.status(), b.core.status()]), (both) =>
     both.every(({ members }) => members.every(({ inSync }) => inSync)) && both[0]?.replication.digest === both[1]?.replication.digest);
   await b.stop();
-  await until('the one that left has left', SOON_MS, () => a.core.status(), ({ members }) => members[0]?.state === 'left');
+  await until('the one that left has left', () => a.core.status(), ({ members }) => members[0]?.state === 'left');
 });
 
 t.test('what was cached is played when its only other holder is gone, and offered to others', { buffered: true }, async (t) => {
@@ -85,7 +85,7 @@ t.test('what was cached is played when its only other holder is gone, and offere
   await shows(b, ['Kept']);
   const [song] = await songsOf(b);
   t.ok((await original(b, song?.id as string)).equals(file));
-  await until('the copy is announced', SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
+  await until('the copy is announced', async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
   await a.stop();
   const audio = await b.core.audio(song?.id as SongId, { original: false });
   const played = await bytesOf(audio);
@@ -98,7 +98,7 @@ t.test('who plays in pieces gets them all of one file, also when its only holder
   const files = [m4a({ ...sound, tags: tags('Twin') }), m4a({ ...sound, tags: { ...tags('Twin'), album: 'Another '.repeat(5_000), artist: 'Somebody else' } })] as const;
   await Promise.all([writeFile(join(one.music, 'a.m4a'), files[0]), writeFile(join(two.music, 'b.m4a'), files[1])]);
   const [a, b, c] = [await start(t, one), await start(t, two), await start(t, three)];
-  const { value: [song] } = await until('both files are known', SOON_MS, () => songsOf(c), ([song]) => song?.files.length === 2);
+  const { value: [song] } = await until('both files are known', () => songsOf(c), ([song]) => song?.files.length === 2);
   const url = `${c.httpUrl}/api/songs/${song?.id}/audio`;
   const part = async (from: number, to: number): Promise<{ readonly etag: string | null; readonly bytes: Buffer }> => {
     const answer = await fetch(url, { headers: { range: `bytes=${from}-${to - 1}` } });
@@ -107,7 +107,7 @@ t.test('who plays in pieces gets them all of one file, also when its only holder
   const first = await part(0, 100_000);
   const [holder, file] = [[a, files[0]] as const, [b, files[1]] as const].find(([, bytes]) => bytes.subarray(0, 100_000).equals(first.bytes)) ?? [a, Buffer.alloc(0)];
   await holder.stop();
-  await until('it is gone', SOON_MS, () => c.core.status(), ({ members }) => members.some(({ id, state }) => id === holder.core.id && state === 'left'));
+  await until('it is gone', () => c.core.status(), ({ members }) => members.some(({ id, state }) => id === holder.core.id && state === 'left'));
   const parts = [first];
   for (let from = 100_000; from < file.byteLength; from += 100_000) parts.push(await part(from, Math.min(from + 100_000, file.byteLength)));
   t.ok(Buffer.concat(parts.map(({ bytes }) => bytes)).equals(file));
@@ -131,7 +131,7 @@ t.test('who takes a song in pieces has the rest of it brought meanwhile, and hea
   };
   const played = Math.ceil(file.byteLength / 8);
   const first = await part(0, played);
-  await until('all of it is here', SOON_MS, async () => (await songsOf(b))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
+  await until('all of it is here', async () => (await songsOf(b))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
   await a.stop();
   t.ok(Buffer.concat([first, await part(played, file.byteLength)]).equals(file));
 });
@@ -157,13 +157,13 @@ t.test('a song that rots in the cache is played right, told of in one line, and 
   await shows(b, ['Rotten']);
   const [song] = await songsOf(b);
   const announced = (wanted: boolean): Promise<unknown> =>
-    until(`the copy is ${wanted ? 'announced' : 'withdrawn'}`, SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id) === wanted);
+    until(`the copy is ${wanted ? 'announced' : 'withdrawn'}`, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id) === wanted);
   t.ok((await original(b, song?.id as string)).equals(file));
   await announced(true);
   const cached = (await readdir(join(two.data, 'cache'), { recursive: true })).find((name) => name.endsWith('.chunks')) as string;
   await rot(join(two.data, 'cache', cached), [4_096 + 10, 4_096 + 2 * 65_536]);
   t.ok((await original(b, song?.id as string)).equals(file));
-  await until('it is whole again', SOON_MS, () => readFile(join(two.data, 'cache', cached)), (bytes) => bytes.subarray(4_096).equals(file.subarray(file.indexOf('data') + 8).subarray(0, bytes.length - 4_096)));
+  await until('it is whole again', () => readFile(join(two.data, 'cache', cached)), (bytes) => bytes.subarray(4_096).equals(file.subarray(file.indexOf('data') + 8).subarray(0, bytes.length - 4_096)));
   t.equal(lines.length, 1, 'of two damaged chunks one line');
   t.match(lines[0], { payload: cached.slice(-39, -7) });
   await announced(true);
@@ -174,11 +174,11 @@ t.test('a file altered without a trace is found out when somebody plays it, and 
   const file = wav({ seconds: 3, frequency: 520, tags: tags('Altered') });
   for (const { music } of [one, two]) await writeFile(join(music, 'altered.wav'), file);
   const [a, b] = [await start(t, one), await start(t, two)];
-  await until('both have it', SOON_MS, () => songsOf(a), ([song]) => song?.providers.length === 2);
+  await until('both have it', () => songsOf(a), ([song]) => song?.providers.length === 2);
   const id = (await songsOf(a))[0]?.id as string;
   await rot(join(one.music, 'altered.wav'), [file.length - 5_000]);
   t.ok((await original(a, id)).equals(file), 'the other one makes up for it');
-  await until('the other one knows', SOON_MS, () => b.core.status(), ({ copies }) => copies?.unreadable?.length === 1);
+  await until('the other one knows', () => b.core.status(), ({ copies }) => copies?.unreadable?.length === 1);
   t.same(new Set((await songsOf(b)).flatMap((song) => [song.id, ...(song.versions ?? [])])), new Set([id]));
 });
 
@@ -191,7 +191,7 @@ t.test('a file that is retagged keeps its song, a deleted one goes, a new one co
   const [before] = await songsOf(b);
   await writeFile(path, await mp3({ seconds: 1, frequency: 330, tags: tags('After') }));
   await shows(b, ['After']);
-  const { value } = await until('the old file is gone', SOON_MS, () => songsOf(b), ([song]) => song?.files[0]?.id !== before?.files[0]?.id);
+  const { value } = await until('the old file is gone', () => songsOf(b), ([song]) => song?.files[0]?.id !== before?.files[0]?.id);
   t.same(value.map(({ id, files }) => [id, files.length]), [[before?.id, 1]]);
   await rename(path, join(one.music, 'moved.mp3'));
   await writeFile(join(one.music, 'new.wav'), wav({ seconds: 1, frequency: 600, tags: tags('New') }));
@@ -227,7 +227,7 @@ t.test('a closed network is entered by its code, and by nothing else; what is in
   t.not(renewed.code, code);
   // both at once: one after the other, and whole at the end
   await Promise.all([b.core.network.join(renewed.code as string), b.core.network.join(renewed.code as string)]);
-  await until('both are in the new one', SOON_MS, () => again.core.status(), ({ members }) => members.some(({ id, state }) => id === b.core.id && state === 'alive'));
+  await until('both are in the new one', () => again.core.status(), ({ members }) => members.some(({ id, state }) => id === b.core.id && state === 'alive'));
   // once it has met the others, it knows that both networks are of one house, and takes everything along
   await shows(b, [...ALL, 'Secret']);
   await b.core.network.show();
@@ -242,7 +242,7 @@ t.test('a file that changed behind our back is never played wrong, and its other
   await writeFile(join(one.music, 'x.wav'), file);
   await writeFile(join(two.music, 'x.wav'), file);
   const [a, b, c] = [await start(t, one), await start(t, two), await start(t, three)];
-  await until('both are known to have it', SOON_MS, async () => (await songsOf(c))[0]?.providers ?? [], (providers) => [a, b].every(({ core }) => providers.includes(core.id)));
+  await until('both are known to have it', async () => (await songsOf(c))[0]?.providers ?? [], (providers) => [a, b].every(({ core }) => providers.includes(core.id)));
   const spoilt = Buffer.from(file).fill(0, 1_000);
   await writeFile(join(one.music, 'x.wav'), spoilt);
   const [song] = await songsOf(c);
@@ -252,8 +252,8 @@ t.test('a file that changed behind our back is never played wrong, and its other
 t.test('where no machine has music a sample plays, and it goes when a real song comes', { buffered: true }, async (t) => {
   const one = await home(t);
   const [a] = [await start(t, one), await start(t, await home(t))];
-  await until('the two know each other', SOON_MS, () => a.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
-  const { value } = await until('the sample is offered', SOON_MS, () => a.core.status(), ({ sample }) => sample !== null);
+  await until('the two know each other', () => a.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
+  const { value } = await until('the sample is offered', () => a.core.status(), ({ sample }) => sample !== null);
   t.equal(value.catalog.songs, 0, 'it is no song of the catalog');
   t.equal((await bytesOf(a.core.sample())).subarray(0, 4).toString(), 'RIFF');
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 300, tags: tags('Real') }));
@@ -270,7 +270,7 @@ t.test('a machine without music shows what the others have, and never offers a s
   const samples: unknown[] = [];
   b.core.onEvent(() => void b.core.status().then(({ sample }) => samples.push(sample)));
   musicOfOthers(b.core, { folders: [empty.music], tell: (text) => told.push(text) });
-  await until('it says so', SOON_MS, async () => told.length, (count) => count > 0);
+  await until('it says so', async () => told.length, (count) => count > 0);
   t.same(told, ['no songs in these folders yet; 1 song available from other computers']);
   t.ok(samples.length > 0);
   t.same(samples.filter((sample) => sample !== null), []);
@@ -296,13 +296,13 @@ t.test('what is done on one machine stands in the event log of every one, in one
   // elections stand there too, as they come
   const isDone = ({ kind }: { readonly kind: string }): boolean => kind === 'forget';
   const log = async (peer: Peer) => (await peer.core.eventLog.read({ kind: 'last', count: 100 })).events.filter(isDone);
-  const knows = (peer: Peer): Promise<unknown> => until('they know each other', SOON_MS, () => peer.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
+  const knows = (peer: Peer): Promise<unknown> => until('they know each other', () => peer.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
   await Promise.all([knows(a), knows(b)]);
   const told: string[][] = [];
   a.core.eventLog.follow({ came: (events) => told.push(events.map((toJson) => toJson()).filter(isDone).map(({ name }) => name)), over: () => t.fail('the log is over') });
   await Promise.all([a.core.forget(b.core.id), b.core.forget(a.core.id)]);
   for (const peer of [a, b]) {
-    await until(`both are settled on ${peer.core.name}`, SOON_MS, () => log(peer), (events) => events.length === 2 && events.every(({ settled }) => settled));
+    await until(`both are settled on ${peer.core.name}`, () => log(peer), (events) => events.length === 2 && events.every(({ settled }) => settled));
   }
   const events = await log(a);
   t.same(await log(b), events);
@@ -346,11 +346,11 @@ t.test('what people make on one machine is on the other, and stays when the firs
   const starred = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ stars }) => stars.of(anna.profile).map(({ song }) => song));
   const songsIn = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ playlists }) => playlists.storedItems(id).map(({ song }) => song));
   const of = async (peer: Peer): Promise<unknown> => [await peer.core.people(({ playlists }) => playlists.all(anna.profile)), await starred(peer)];
-  await until('both show the same', SOON_MS, () => Promise.all([of(a), of(b)]), ([mine, theirs]) => JSON.stringify(mine) === JSON.stringify(theirs) && JSON.stringify(theirs).includes(alpha));
+  await until('both show the same', () => Promise.all([of(a), of(b)]), ([mine, theirs]) => JSON.stringify(mine) === JSON.stringify(theirs) && JSON.stringify(theirs).includes(alpha));
   const [, second] = await b.core.people(({ playlists }) => playlists.storedItems(id));
   await b.core.people(({ playlists }) => playlists.move(id, { item: second?.id as ItemId, to: 0 }));
   await b.core.people(({ stars }) => stars.unstar(anna, [{ what: 'song', id: alpha }]));
-  await until('the other sees the move', SOON_MS, () => songsIn(a), ([first]) => first === beta);
+  await until('the other sees the move', () => songsIn(a), ([first]) => first === beta);
   await a.stop();
   await b.core.forget(a.core.id);
   await shows(b, ['Beta']);
@@ -361,7 +361,7 @@ t.test('what people make on one machine is on the other, and stays when the firs
   const again = await start(t, two);
   t.equal((await again.core.people(({ playlists }) => playlists.all(anna.profile)))[0]?.name, 'Mix', 'and after a restart');
   await start(t, one);
-  await until('the song is back with its machine', SOON_MS, () => again.core.songs.get(alpha), (song) => song?.title === 'Alpha');
+  await until('the song is back with its machine', () => again.core.songs.get(alpha), (song) => song?.title === 'Alpha');
 });
 
 t.test('two networks of one name that both hold something stay apart until a person joins them by id, and then nothing is lost', { buffered: true }, async (t) => {
@@ -370,7 +370,7 @@ t.test('two networks of one name that both hold something stay apart until a per
   for (const [i, { music }] of homes.entries()) await writeFile(join(music, 'x.wav'), wav({ seconds: 1, frequency: 300 + 40 * i, tags: tags(`Of ${i}`) }));
   const alone = async (one: Home): Promise<Peer> => {
     const peer = await start(t, one);
-    await until('its network has an id', SOON_MS, () => peer.core.network.show(), ({ id }) => id !== '');
+    await until('its network has an id', () => peer.core.network.show(), ({ id }) => id !== '');
     await shows(peer, [one === homes[0] ? 'Of 0' : 'Of 1']);
     return peer;
   };
@@ -382,7 +382,7 @@ t.test('two networks of one name that both hold something stay apart until a per
   const b = await alone(homes[1]);
   await b.core.people(({ playlists }) => playlists.create(ben, { name: 'Mix', songs: [] }));
   const a = await start(t, homes[0]);
-  const { value } = await until('it says that another is here', SOON_MS, () => b.core.status(), ({ network }) => network.apart?.length === 1);
+  const { value } = await until('it says that another is here', () => b.core.status(), ({ network }) => network.apart?.length === 1);
   const [other] = value.network.apart ?? [];
   t.match(other, { id: (await a.core.network.show()).id, peer: a.core.id });
   t.equal(value.members[0]?.apart, other?.id, 'and who is in it');
@@ -393,7 +393,7 @@ t.test('two networks of one name that both hold something stay apart until a per
   t.ok((await b.core.network.show()).open, 'a wrong id is no passphrase');
   await b.core.network.join(` ${start8(other?.id).toUpperCase()} `);
   await Promise.all([a, b].map((peer) => shows(peer, ['Of 0', 'Of 1'])));
-  await until('each has what the other had', SOON_MS, async () => [await a.core.people(({ playlists }) => playlists.all(ben.profile).length), await b.core.people(({ stars }) => stars.of(anna.profile).length)], (counts) => counts.join() === '1,1');
+  await until('each has what the other had', async () => [await a.core.people(({ playlists }) => playlists.all(ben.profile).length), await b.core.people(({ stars }) => stars.of(anna.profile).length)], (counts) => counts.join() === '1,1');
   t.same((await b.core.status()).network.apart, []);
   await t.rejects(b.core.network.join(start8(other?.id)), { code: 'BAD_USAGE', message: /already/ });
   await a.stop();
@@ -446,7 +446,7 @@ t.test('kill -9 at any moment loses nothing that was found, and needs no repair'
     if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
   }
   const peer = await start(t, { music, data });
-  await until('all songs are there', SOON_MS, () => songsOf(peer), (songs) => songs.length === files);
+  await until('all songs are there', () => songsOf(peer), (songs) => songs.length === files);
 });
 
 t.test('a network that cannot be entered, because its port was taken and then the disk failed, is left for the one before', async (t) => {
@@ -475,7 +475,7 @@ t.test('a network that cannot be entered, because its port was taken and then th
 t.test('what was reported before the end is on disk at the end', async (t) => {
   const one = await home(t);
   const a = await start(t, one);
-  await until('it has looked', SOON_MS, () => a.core.status(), ({ catalog }) => !catalog.scanning);
+  await until('it has looked', () => a.core.status(), ({ catalog }) => !catalog.scanning);
   const { write, close } = Replica.prototype;
   t.teardown(() => Object.assign(Replica.prototype, { write, close }));
   const order: string[] = [];
@@ -495,7 +495,7 @@ t.test('what was reported before the end is on disk at the end', async (t) => {
     await close.call(this);
   };
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 300, tags: tags('Late') }));
-  await until('it is found', SOON_MS, () => order, ([first]) => first === 'reported');
+  await until('it is found', () => order, ([first]) => first === 'reported');
   await a.stop();
   t.same(order, ['reported', 'written', 'closed']);
 });
@@ -507,7 +507,7 @@ t.test('a start that fails at its very end says why, and leaves nothing open', a
   t.teardown(() => child.kill('SIGKILL'));
   let said = '';
   child.stderr.on('data', (text) => (said += text));
-  const timer = setTimeout(() => child.kill('SIGKILL'), SOON_MS);
+  const timer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);
   t.same(await once(child, 'close'), [1, null], 'it ends of itself');
   clearTimeout(timer);
   t.match(said, /cannot write .*running\.json .*; commands need this file to find spotify-peer/);

@@ -8,8 +8,9 @@ import { foreignLogs, writeForeignLogs } from '../../../bench/foreign-songs.ts';
 import { contentId, type NetworkId } from '../../../lib/ids.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { startProgram } from '../../fixtures/released.ts';
-import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 const SONGS = 6_000;
 
@@ -39,7 +40,7 @@ t.test('a kill in the middle of writing the snapshot loses no song, and a clean 
   let printed = '';
   child.stdout.on('data', (text) => (printed += text));
   const watcher = watch(data, (_, name) => name === 'catalog.snapshot.draft' && child.kill('SIGKILL'));
-  await once(child, 'close', { signal: AbortSignal.timeout(3 * SOON_MS) }).finally(() => watcher.close());
+  await once(child, 'close', { signal: AbortSignal.timeout(PATIENCE_MS) }).finally(() => watcher.close());
   t.match(printed, /indexing the library, \d+%/, 'the rebuild showed its progress');
   t.comment(existsSync(snapshot) ? 'the kill came just after the write' : 'the kill interrupted the write');
 

@@ -6,7 +6,6 @@ import { PeerError } from '../../../lib/errors.ts';
 import { parseDescriptionKey } from '../../../lib/music/song.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a scan is unfinished until a file whose announcement failed is in the library', async (t) => {
@@ -26,7 +25,6 @@ t.test('a scan is unfinished until a file whose announcement failed is in the li
   writeFileSync(join(music, 'new.flac'), flac({ frequency: 777, tags: { title: 'New' } }));
   await until(
     'a retry has failed too',
-    SOON_MS,
     () => refusals,
     (count) => count >= 2,
   );
@@ -34,7 +32,7 @@ t.test('a scan is unfinished until a file whose announcement failed is in the li
   t.same(scanReports(), [ownSongs]);
 
   replica.write = write;
-  const { value } = await until('the scan has finished', SOON_MS, catalog, ({ scanning }) => !scanning);
+  const { value } = await until('the scan has finished', catalog, ({ scanning }) => !scanning);
   t.equal(value.ownSongs, ownSongs + 1);
   t.same(scanReports(), [ownSongs, ownSongs + 1]);
 });

@@ -7,7 +7,7 @@ import { describeScan, type ScanFacts } from '../../../bin/start/scan-line.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { refusedFolders } from '../../fixtures/faults/refused-folders.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function addSong(folder: string, seconds: number): Promise<void> {
@@ -31,7 +31,6 @@ await t.test('folders that were never readable are reported everywhere, and hold
   t.match(describeScan(scanned), /^0 songs shared; 5 folders can't be read \(/);
   const { value: status } = await until(
     'there is a sample',
-    SOON_MS,
     () => peer.core.status(),
     ({ sample }) => sample !== null,
   );

@@ -18,7 +18,7 @@ import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { recordCalls } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { original, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const activeForMs = 3_000;
@@ -28,7 +28,7 @@ const paceOf = async (peer: Peer) => (await peer.core.session()).members.pace;
 
 async function resting(...peers: Peer[]): Promise<void> {
   const read = () => Promise.all(peers.map(paceOf));
-  await until('the house is resting', SOON_MS, read, (paces) => !paces.includes('active'));
+  await until('the house is resting', read, (paces) => !paces.includes('active'));
 }
 
 /** @returns a function that waits until the peer has given a reason this many times */
@@ -36,7 +36,7 @@ async function watchReasons(t: Test, peer: Peer) {
   const calls = recordCalls(t, (await peer.core.session()).neighbours, 'wake');
   return async (reason: WakeReason, times = 1): Promise<void> => {
     const count = () => calls.filter(([given]) => given === reason).length;
-    await until(`the reason is ${reason}`, SOON_MS, count, (seen) => seen >= times);
+    await until(`the reason is ${reason}`, count, (seen) => seen >= times);
   };
 }
 
@@ -158,7 +158,7 @@ t.test('reading leaves a house resting', async (t) => {
   const { peer, songs, as, apps } = await houseWithEveryRole(t, options);
   const other = await joined(t, peer, options);
   const readStatus = () => other.core.status();
-  await until('the songs are copied', SOON_MS, readStatus, ({ copies }) => copies?.protected === songs.length);
+  await until('the songs are copied', readStatus, ({ copies }) => copies?.protected === songs.length);
   await settled(peer, other);
   await resting(peer, other);
   const sessions = await Promise.all([peer.core.session(), other.core.session()]);

@@ -10,7 +10,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { addPeople, asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
@@ -29,7 +29,6 @@ t.test('an app gets in with its own password, as its person alone, and nothing e
     value: [ofNetwork],
   } = await until(
     'the network has a password',
-    SOON_MS,
     () => peer.core.appPasswords(),
     ({ length }) => length > 0,
   );
@@ -58,7 +57,7 @@ t.test('an app gets in with its own password, as its person alone, and nothing e
 
   const today = new Date().toISOString().slice(0, 10);
   const lastUse = async (): Promise<string> => (await asMachine(peer, '/api/users')).json[1].apps[0].lastUsedOn;
-  await until('the day of the last use is written down', SOON_MS, lastUse, (day) => day === today);
+  await until('the day of the last use is written down', lastUse, (day) => day === today);
   const { json: seenByAnna } = await (await browserOf(peer, 'Ben')).ask('/api/users');
   t.same(
     seenByAnna.map(({ apps }: { apps?: object[] }) => apps?.length),
@@ -90,7 +89,6 @@ t.test('a revoked password ends the stream that runs and all new calls on anothe
     value: [song],
   } = await until(
     'the other machine knows the song',
-    SOON_MS,
     () => songsOf(there),
     ({ length }) => length === 1,
   );
@@ -103,7 +101,6 @@ t.test('a revoked password ends the stream that runs and all new calls on anothe
   const [phone = '', car = ''] = apps;
   await until(
     'the other machine knows the passwords',
-    SOON_MS,
     () => ping(there, { u: 'ben', p: car }),
     (answer) => answer === 'ok',
   );

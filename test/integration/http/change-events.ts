@@ -2,7 +2,6 @@
 import t, { type Test } from 'tap';
 import type { ApiEventData, UserDataChange } from '../../../lib/api/events.ts';
 import { type Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { peer, as, songs, secret } = await houseWithEveryRole(t);
@@ -20,7 +19,7 @@ async function told(t: Test, act: () => Promise<unknown>): Promise<Record<(typeo
   const marked = async (count: number): Promise<void> => {
     await peer.core.people(() => peer.core.emit('userData', [MARKER]));
     for (const stream of streams)
-      await until('the marker arrives', SOON_MS, stream, (text) => text.split(MARKER.kind).length > count);
+      await until('the marker arrives', stream, (text) => text.split(MARKER.kind).length > count);
   };
   await marked(1);
   const seen = streams.map((stream) => eventsIn(stream()).length);
@@ -102,7 +101,7 @@ t.test("a smart playlist follows its owner's listening only, and disappears when
 t.test('an event without details stays so, even when others are merged into it', async (t) => {
   const stream = await as.Ben.follow(t, 'GET /api/events');
   for (const changes of [[MARKER], [MARKER], undefined, [MARKER]]) peer.core.emit('userData', changes);
-  await until('it arrives', SOON_MS, stream, (text) => text.includes('event: userData\ndata: {}\n\n'));
+  await until('it arrives', stream, (text) => text.includes('event: userData\ndata: {}\n\n'));
   t.pass();
 });
 

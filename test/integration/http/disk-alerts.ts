@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a damaged file and a missing music folder each show in the metrics', async (t) => {
@@ -19,9 +19,9 @@ t.test('a damaged file and a missing music folder each show in the metrics', asy
       const valueOf = (name: string) => new RegExp(`^spotify_peer_${name} (\\d+)`, 'm').exec(text)?.[1];
       return `${valueOf('damaged_files')} damaged, ${valueOf('unreadable_folders')} unreadable`;
     };
-    t.equal((await until(expected, SOON_MS, gauges, (found) => found === expected)).value, expected);
+    t.equal((await until(expected, gauges, (found) => found === expected)).value, expected);
   };
-  await until('the song is found', SOON_MS, async () => (await songsOf(peer)).length, Boolean);
+  await until('the song is found', async () => (await songsOf(peer)).length, Boolean);
   await reaches('0 damaged, 0 unreadable');
 
   const file = await open(path, 'r+');

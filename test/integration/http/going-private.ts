@@ -4,7 +4,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, asMachine, browserOf, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ANNA = { name: 'Anna', password: PASSWORD };
@@ -18,7 +18,6 @@ const peopleOf = async (peer: Peer): Promise<string[]> =>
 const seesPrivate = (peer: Peer, count: number): Promise<unknown> =>
   until(
     'the private computers are found',
-    SOON_MS,
     () => peer.core.network.show(),
     ({ privateNearby }) => privateNearby?.length === count,
   );

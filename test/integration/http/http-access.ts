@@ -10,7 +10,7 @@ import { type Answer, askAt, failed, serve } from '../../fixtures/houses/http-se
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
-import { home, networkNamed, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { core, ids } = await startLonePeer(t);
@@ -262,7 +262,6 @@ t.test("a router's name opens its own computer and may call the others, and simi
   };
   await until(
     'the desk knows the NAS',
-    SOON_MS,
     () => askAt(deskPort)('/api/session', { headers: { origin: nas.httpUrl } }),
     ({ headers }) => headers['access-control-allow-origin'] !== undefined,
   );

@@ -15,12 +15,11 @@ import { failed, serve } from '../../fixtures/houses/http-server.ts';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { memorySource, replaceAudio } from '../../fixtures/parts/memory-source.ts';
 import { recordCalls } from '../../fixtures/replace.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { core, ids } = await startLonePeer(t);
 const empty = await startLonePeer(t, { songs: [] });
-await until('the sample is ready', SOON_MS, () => empty.core.sample() !== null, Boolean);
+await until('the sample is ready', () => empty.core.sample() !== null, Boolean);
 
 t.test('a range header means what RFC 9110 says', async (t) => {
   /** The specification's words, byte by byte, for well-formed single ranges. */

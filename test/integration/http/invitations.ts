@@ -10,7 +10,7 @@ import { addPeople, asMachine, browserOf, privateHouse, joined, PASSWORD } from 
 import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const CHOSEN = 'my own password';
@@ -31,7 +31,6 @@ const accept = (peer: Peer, secret: string, password = CHOSEN): Promise<Asked> =
 const arrives = (peer: Peer, secret: string): Promise<unknown> =>
   until(
     'the invitation arrives',
-    SOON_MS,
     () => check(peer, secret),
     (status) => status === 200,
   );

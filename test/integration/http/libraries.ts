@@ -11,7 +11,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { PASSWORD, privateHouse } from '../../fixtures/private-house.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const KIDS = libraryIdOf('Kids');
@@ -74,7 +74,7 @@ function librariesIn(response: unknown): string {
 async function markKids(name: string | null): Promise<void> {
   await get(machine, 'POST /api/folders/library', { body: { path: join(where.music, WORDS.kids), name } });
   const read = () => get(machine, 'GET /api/libraries');
-  await until('the library changes', SOON_MS, read, ({ libraries }) => libraries.length === (name ? 3 : 2));
+  await until('the library changes', read, ({ libraries }) => libraries.length === (name ? 3 : 2));
 }
 
 await markKids('Kids');
@@ -270,7 +270,7 @@ t.test('a shuffle that names no library, as an alarm does, plays the others whil
   const mark = (name: string | null) => peer.core.marks.setLibrary(join(where.music, WORDS.music), name);
   const sizeOfMusic = async () => (await anna.ask('GET /api/libraries')).libraries[0].songs;
   await mark('Anna');
-  await until('Music is empty', SOON_MS, sizeOfMusic, (size) => size === 0);
+  await until('Music is empty', sizeOfMusic, (size) => size === 0);
 
   const params = { person: 'Anna', id: contentId('bedroom') };
   const source = { name: '07:00', href: '/alarms', isLibrary: true };
@@ -279,7 +279,7 @@ t.test('a shuffle that names no library, as an alarm does, plays the others whil
   t.equal(librariesIn(await anna.ask('GET /api/songs/ids', { query: { forShuffle: true } })), ALL);
 
   await mark(null);
-  await until('Music has its songs', SOON_MS, sizeOfMusic, (size) => size > 0);
+  await until('Music has its songs', sizeOfMusic, (size) => size > 0);
 });
 
 t.test('the songs of a removed library return to Music, and a limit to it shows nothing', async (t) => {

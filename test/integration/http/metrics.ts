@@ -15,7 +15,7 @@ import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles } from '../../../storage/local-files.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { STATUS } from '../../fixtures/parts/example-json.ts';
-import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 interface Family {
@@ -184,7 +184,7 @@ const scrape = async (t: Test, peer: Peer): Promise<ReadonlyMap<string, Family>>
 
 t.test('a scrape reports copies once the library has loaded', async (t) => {
   const { peer } = await start(t, 'scraped');
-  await until('they are counted', SOON_MS, async () => (await peer.core.status()).copies, (copies) => copies !== null);
+  await until('they are counted', async () => (await peer.core.status()).copies, (copies) => copies !== null);
   const families = await scrape(t, peer);
   t.same(['spotify_peer_copies_lacking_songs', 'spotify_peer_copies_missing_songs'].map((name) => valueOf(families, name)), [0, 0]);
   t.equal(valueOf(families, 'spotify_peer_copies_age_seconds'), 0, 'the count is always current');
@@ -193,7 +193,7 @@ t.test('a scrape reports copies once the library has loaded', async (t) => {
 t.test('the figures move when music is played, by where it came from', async (t) => {
   const [{ peer: holder, music }, { peer: listener }] = [await start(t, HOSTILE), await start(t, 'listener')];
   await writeFile(join(music, 'a.wav'), wav({ seconds: 60, frequency: 300, tags: { title: 'Alpha', artist: 'Somebody', album: 'Something' } }));
-  const { value: songs } = await until('the song is everywhere', SOON_MS, () => songsOf(listener), ({ length }) => length === 1);
+  const { value: songs } = await until('the song is everywhere', () => songsOf(listener), ({ length }) => length === 1);
   const id = songs[0]?.id as SongId;
   const play = async (peer: Peer): Promise<number> => (await (await fetch(`${peer.httpUrl}/api/songs/${id}/audio`)).arrayBuffer()).byteLength;
   const sourcesOf = (families: ReadonlyMap<string, Family>): (number | undefined)[] => ['own', 'cache', 'peers'].map((source) => valueOf(families, 'spotify_peer_read_bytes_total', { source }));
@@ -210,7 +210,7 @@ t.test('the figures move when music is played, by where it came from', async (t)
   t.ok((valueOf(first, 'spotify_peer_provider_bytes_per_second', { peer: holder.core.id, name: shownName(HOSTILE) }) as number) > 1_000, 'a rate, under its name');
   t.ok((valueOf(await scrape(t, holder), 'spotify_peer_served_bytes_total') as number) >= sound, 'what one reads the other serves');
 
-  await until('it is cached', SOON_MS, () => listener.core.songs.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.core.id) === true);
+  await until('it is cached', () => listener.core.songs.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.core.id) === true);
   await play(listener);
   t.same(sourcesOf(await scrape(t, listener)), [0, sound, sound]);
   await play(holder);
@@ -235,7 +235,7 @@ t.test('a wrong chunk is counted, and nothing of it is played', async (t) => {
   };
   const [{ music }, { peer: listener }] = [await start(t, 'liar'), await start(t, 'listener')];
   await writeFile(join(music, 'a.wav'), wav({ seconds: 1, frequency: 700, tags: { title: 'Alpha', artist: 'Somebody', album: 'Something' } }));
-  const { value: songs } = await until('the song is known', SOON_MS, () => songsOf(listener), ({ length }) => length === 1);
+  const { value: songs } = await until('the song is known', () => songsOf(listener), ({ length }) => length === 1);
   const gone = new AbortController();
   const source = await listener.core.audio(songs[0]?.id as SongId, { original: false });
   const reading = (async () => {
@@ -244,7 +244,7 @@ t.test('a wrong chunk is counted, and nothing of it is played', async (t) => {
     return bytes;
   })();
   const cut = t.rejects(reading, { code: 'CANCELLED' });
-  await until('it is counted', SOON_MS, () => listener.core.status(), ({ playback }) => (playback?.wrongChunks ?? 0) > 0);
+  await until('it is counted', () => listener.core.status(), ({ playback }) => (playback?.wrongChunks ?? 0) > 0);
   gone.abort();
   await cut;
   const { playback } = await listener.core.status();

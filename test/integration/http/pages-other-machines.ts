@@ -15,7 +15,7 @@ import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.t
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, type Home, networkNamed, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, type Home, networkNamed, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A port that is open to the house, which makes the machine one of those that others may go on from. */
@@ -50,7 +50,6 @@ const json = async (answer: Response): Promise<any> => answer.json();
 const knowsPage = (peer: Peer, origin: string): Promise<unknown> =>
   until(
     'the page is known',
-    SOON_MS,
     () => send(peer, '/api/session', { origin }),
     (answer) => readableBy(answer) === origin,
   );
@@ -65,7 +64,6 @@ t.test('a page reads another machine of its network in ranges, and no other site
   await knowsPage(there, origin);
   const { value: songs } = await until(
     'it has a song',
-    SOON_MS,
     () => songsOf(there),
     ({ length }) => length > 0,
   );
@@ -120,14 +118,12 @@ t.test('machines are listed with the addresses that browsers open, the one that 
   const attic = { id: there.core.id, name: 'attic', url: there.httpUrl };
   const { value: both } = await until(
     'both are known',
-    SOON_MS,
     () => list(here),
     ({ machines }) => machines.length > 1,
   );
   t.same(both, { machines: [kitchen, attic], pass: null });
   await until(
     'both know it',
-    SOON_MS,
     () => list(closed),
     ({ machines }) => machines.length === 3,
   );
@@ -135,7 +131,6 @@ t.test('machines are listed with the addresses that browsers open, the one that 
   await there.stop();
   await until(
     'it has gone',
-    SOON_MS,
     () => list(here),
     ({ machines }) => machines.length === 1,
   );
@@ -153,7 +148,6 @@ t.test('two networks of one name that are not made one read nothing of each othe
   const ours = await settledPeer(t, homes[0], { http });
   await until(
     'they have met',
-    SOON_MS,
     () => ours.core.status(),
     ({ members }) => members.some(({ apart }) => apart !== null),
   );

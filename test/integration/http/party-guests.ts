@@ -6,7 +6,7 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { asMachine, privateHouse, joined } from '../../fixtures/private-house.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const KITCHEN = contentId<DeviceId>('kitchen');
@@ -23,7 +23,7 @@ t.test('a guest', async (t) => {
   const peer = await privateHouse(t, { Nora: 'owner' }, where);
   const attic = await joined(t, peer);
   const songs = async (): Promise<string[]> => (await songsOf(attic)).map(({ id }) => id);
-  const { value: known } = await until('songs are known', SOON_MS, songs, ({ length }) => length === 3);
+  const { value: known } = await until('songs are known', songs, ({ length }) => length === 3);
   const [one, two, three] = known as [string, string, string];
   const nora = (path: string, body?: object) => asMachine(peer, `/api/party${path}`, body);
   t.equal((await nora('', { profile: 'Nora', songs: [one, two], devices: [KITCHEN] })).status, 200);
@@ -46,12 +46,7 @@ t.test('a guest', async (t) => {
     const { pass } = (await browser.ask('/api/machines')).json;
     const elsewhere = async (): Promise<any> =>
       (await fetch(`${attic.httpUrl}/api/party`, { headers: { authorization: `Bearer ${pass}` } })).json();
-    const { value: party } = await until(
-      'another machine knows it',
-      SOON_MS,
-      elsewhere,
-      (now) => now.songs?.length === 2,
-    );
+    const { value: party } = await until('another machine knows it', elsewhere, (now) => now.songs?.length === 2);
     t.match(party, {
       you: 'Mia',
       link: null,

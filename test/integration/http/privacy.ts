@@ -7,7 +7,7 @@ import { settledPeer } from '../../fixtures/peer.ts';
 import { joined } from '../../fixtures/private-house.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const { peer, songs, secret, as, apps } = await houseWithEveryRole(t);
@@ -237,7 +237,6 @@ t.test('another computer enforces the settings too', async (t) => {
   const { pass } = (await as.Ben.ask('GET /api/machines')).json;
   const there = await until(
     'it has the playlists',
-    SOON_MS,
     () => namesFor(new Caller(attic, pass)),
     (names) => names.includes('Favourites'),
   );
@@ -250,7 +249,7 @@ t.test('another computer enforces the settings too', async (t) => {
       origins.push(...winners.map(({ origin }) => origin));
     return origins;
   };
-  await until('it has announced that', SOON_MS, announcers, (origins) => origins.includes(attic.core.id));
+  await until('it has announced that', announcers, (origins) => origins.includes(attic.core.id));
   await attic.stop();
   await peer.core.forget(attic.core.id);
 });

@@ -7,7 +7,7 @@ import { browserOf, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const rename = (caller: Caller, from: string, to: string) =>
@@ -43,7 +43,7 @@ t.test('a renamed account keeps its data, its logins and its privacy', async (t)
 
   const second = await joined(t, peer);
   const names = async () => (await new Caller(second, second.core.token).ask('GET /api/devices')).text;
-  await until('the phone is listed under the new name', SOON_MS, names, (text) => text.includes('"Hanna"'));
+  await until('the phone is listed under the new name', names, (text) => text.includes('"Hanna"'));
   const sent = await (await second.core.session()).members.ask(peer.core.id, 'activity', null);
   t.notMatch(JSON.stringify(sent), '"Hanna"', 'computers exchange the name under which older ones find her privacy');
   for (const name of ['Anna', 'Hanna'])

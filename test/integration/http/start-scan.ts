@@ -4,7 +4,7 @@ import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('startScan finds a change that the folder of another computer did not report', async (t) => {
@@ -18,7 +18,6 @@ t.test('startScan finds a change that the folder of another computer did not rep
   const listed = (title: string) =>
     until(
       `${title} is listed`,
-      SOON_MS,
       () => app.songs(1),
       ([song]) => song.title === title,
     );

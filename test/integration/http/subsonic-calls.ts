@@ -11,7 +11,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const TITLES = ['a', 'b', 'c', 'd'];
@@ -115,12 +115,12 @@ t.test('a song whose file is away for a while comes back to its playlist, though
   const { id } = (await app.ask('createPlaylist', { name: 'Road trip', songId: ids('abcd') })).playlist;
   const shown = async (): Promise<string> => titles((await app.ask('getPlaylist', { id })).playlist.entry);
   await rename(join(music, 'b.mp3'), join(data, 'b.mp3'));
-  await until('the song is gone', SOON_MS, shown, (songs) => songs === 'acd');
+  await until('the song is gone', shown, (songs) => songs === 'acd');
   t.match((await app.ask('getPlaylists')).playlists.playlist, [{ songCount: 3 }]);
   const old = { playlistId: id, songId: ids('dabc') };
   t.match((await app.ask('createPlaylist', old)).playlist, { songCount: 3 }, 'the app did not know yet');
   await rename(join(data, 'b.mp3'), join(music, 'b.mp3'));
-  const { value } = await until('the song is back', SOON_MS, shown, ({ length }) => length === 4);
+  const { value } = await until('the song is back', shown, ({ length }) => length === 4);
   t.equal(value.replace('b', ''), 'dac');
 });
 
@@ -226,7 +226,7 @@ t.test('two machines that sort one list at once agree on it, and no song is doub
   const songsAt = async ({ app }: typeof one): Promise<string> =>
     titles((await app.ask('getPlaylist', { id })).playlist?.entry ?? []);
   const hasList = (songs: string): boolean => songs === 'abcd';
-  await until('the other machine has the list', SOON_MS, () => songsAt(two), hasList);
+  await until('the other machine has the list', () => songsAt(two), hasList);
   const time = 1_700_000_000_000;
   await Promise.all([
     one.app.ask('createPlaylist', { playlistId: id, songId: one.ids('dcba') }),
@@ -234,11 +234,11 @@ t.test('two machines that sort one list at once agree on it, and no song is doub
     ...[one, two].map(({ app, ids }) => app.ask('scrobble', { id: ids('a'), time })),
   ]);
   const both = (): Promise<string[]> => Promise.all([songsAt(one), songsAt(two)]);
-  const { value } = await until('both show the same', SOON_MS, both, ([a, b]) => a === b && a !== 'abcd');
+  const { value } = await until('both show the same', both, ([a, b]) => a === b && a !== 'abcd');
   t.equal([...(value[0] as string)].sort().join(''), 'abcd');
   const counts = (): Promise<any[]> =>
     Promise.all([one, two].map(async ({ app, ids }) => (await app.ask('getSong', { id: ids('a') })).song.playCount));
-  await until('a play that both were told counts once', SOON_MS, counts, ([a, b]) => a === 1 && b === 1);
+  await until('a play that both were told counts once', counts, ([a, b]) => a === 1 && b === 1);
 });
 
 t.test('songs on no album are on one called "Other songs", which each of their artists has', async (t) => {
@@ -283,7 +283,6 @@ t.test('songs on no album are on one called "Other songs", which each of their a
   for (const type of ['frequent', 'recent'])
     await until(
       type,
-      SOON_MS,
       () => listed({ type }),
       ([album]) => album?.id === first.albumId,
     );

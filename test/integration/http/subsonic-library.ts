@@ -165,7 +165,7 @@ t.test('a failed disk is given as the reason, before and after it is known to be
   const failure = { error: { message: DISK_IS_AWAY } };
   t.match(await app.ask('download', { id: albumId }), failure);
   const read = () => peer.core.songs.get(id.slice('so-'.length));
-  await until('the folder is missing', 60_000, read, (song) => song?.machines === 0);
+  await until('the folder is missing', read, (song) => song?.machines === 0);
   t.match(await app.ask('download', { id: albumId }), failure);
   t.match(await app.ask('stream', { id }), failure);
 });

@@ -4,7 +4,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Timers may ring a little early. */
@@ -33,7 +33,6 @@ t.test('a login on one machine counts on all, also while that machine is off, un
   t.equal((await elsewhere.ask('/api/search')).status, 403, 'the browser has forgotten the cookie');
   await until(
     'a copy of the cookie is worth nothing',
-    SOON_MS,
     () => stolen.ask('/api/search'),
     ({ status }) => status === 403,
   );

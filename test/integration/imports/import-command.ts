@@ -12,7 +12,7 @@ import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/reco
 import { flac } from '../../fixtures/audio.ts';
 import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
-import { SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const song = (title: string): object => ({ title, artist: 'Nora Feld' });
@@ -102,7 +102,7 @@ t.test('import', async (t) => {
     await writeFile(join(music, 'rated.flac'), flac({ tags: { title: 'Rated', comments: [['FMPS_RATING', '0.6']] } }));
     await run('folders', 'rescan');
     const isScanned = ({ length }: readonly unknown[]): boolean => length === 6;
-    await until('the rated song is scanned', SOON_MS, () => songsOf(peer), isScanned);
+    await until('the rated song is scanned', () => songsOf(peer), isScanned);
     t.match(await summaryOf(music), { playlists: { added: 1 }, ratings: { added: 1 }, missingSongs: 0 });
     t.match(await run('playlist', 'show', 'Walk'), /Gamma[^]*Alpha/);
     t.match(await run('rate'), /Rated/);

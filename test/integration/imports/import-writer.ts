@@ -8,7 +8,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const MINUTE = 60_000;
@@ -27,7 +27,6 @@ t.test('imports', async (t) => {
   const { imports } = peer.features.imports;
   const { value: all } = await until(
     'both songs are scanned',
-    SOON_MS,
     () => songsOf(peer),
     ({ length }) => length === 2,
   );
@@ -85,7 +84,7 @@ t.test('imports', async (t) => {
     await writeFile(join(where.music, 'later.wav'), wav({ frequency: 500, tags: song('Cliff') }));
     await core.folders.rescan();
     const liked = () => core.people(({ stars }) => stars.of(profile));
-    await until('the song that arrived later is liked', SOON_MS, liked, ({ length }) => length === 2);
+    await until('the song that arrived later is liked', liked, ({ length }) => length === 2);
     t.has(await run('Anna', { export: records }), { playlistSongs: { added: 0 }, missingSongs: 0 });
   });
 

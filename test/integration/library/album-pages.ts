@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a house shows its albums, in order, under ids that outlive a corrected tag', async (t) => {
@@ -28,7 +28,6 @@ t.test('a house shows its albums, in order, under ids that outlive a corrected t
     },
   } = await until(
     'the album is there',
-    SOON_MS,
     () => get('/api/albums'),
     ({ albums }) => albums[0]?.songs === 2,
   );
@@ -66,7 +65,6 @@ t.test('a house shows its albums, in order, under ids that outlive a corrected t
   );
   const { value } = await until(
     'the old id leads to the corrected album',
-    SOON_MS,
     () => get(`/api/albums/${shown.id}`),
     ({ album }) => album?.name === 'Blue Hour' && album.songs === 2,
   );

@@ -8,7 +8,7 @@ import { jpegSamplesPerPixel } from '../../../lib/pictures/picture-structure.ts'
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 type Maker = (input: object) => { toFormat(format: string, options: object): { toBuffer(): Promise<Buffer> } };
@@ -61,7 +61,6 @@ t.test('the API takes large scans, and refuses what is too large or not a pictur
   const peer = await settledPeer(t, folders);
   const { value: songs } = await until(
     'the song is scanned',
-    SOON_MS,
     () => songsOf(peer),
     ([song]) => song?.title === 'Slack Water',
   );

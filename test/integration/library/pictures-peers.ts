@@ -11,7 +11,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, type Home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -24,7 +24,7 @@ const never = new AbortController().signal;
 /** The cover over HTTP, as soon as the peer knows it. */
 async function coverOf(peer: Peer, picture: Buffer): Promise<Response> {
   const read = (): Promise<Response> => fetch(`${peer.httpUrl}/api/covers/${coverId(picture)}`);
-  const { value } = await until(`${peer.core.name} shows the cover`, SOON_MS, read, ({ status }) => status === 200);
+  const { value } = await until(`${peer.core.name} shows the cover`, read, ({ status }) => status === 200);
   return value;
 }
 
@@ -56,7 +56,6 @@ t.test(
 
     await until(
       'both songs are copied',
-      SOON_MS,
       () => songsOf(b),
       (songs) => songs.length === 2 && songs.every(({ machines }) => machines === 2),
     );
@@ -66,7 +65,6 @@ t.test(
     const folder = join(two.data, 'cache');
     await until(
       'the new picture is copied too',
-      SOON_MS,
       async () =>
         (await readdir(folder, { recursive: true })).filter((name) => name.endsWith(`${coverId(later)}.companion`)),
       ({ length }) => length === 1,

@@ -7,7 +7,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const where = await home(t);
@@ -28,7 +28,7 @@ async function change(files: Record<string, Record<string, string | number> | nu
     await (tags ? writeFile(path, await song(name, all, { sound: name })[1]) : rm(path));
     expected += tags ? 1 : -1;
   }
-  await until('the files are scanned', SOON_MS, count, (now) => now === expected);
+  await until('the files are scanned', count, (now) => now === expected);
 }
 
 const songsBy = async (artist: string): Promise<any[]> => (await api.get(`search?q=${artist}`)).songs;

@@ -9,7 +9,7 @@ import type { File } from '../../fixtures/collections/files.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.jobs = TESTS_AT_ONCE;
@@ -51,7 +51,6 @@ function check(
     const peers = [await settledPeer(t, one, { name: 'one' }), await settledPeer(t, two, { name: 'two' })];
     await until(
       'both have scanned and are in sync',
-      SOON_MS,
       () => Promise.all(peers.map(({ core }) => core.status())),
       (all) =>
         all.every(

@@ -9,7 +9,7 @@ import { withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = { versions: 18, names: 14, files: 21 };
@@ -51,7 +51,6 @@ const albumsOf = async (api: Api, q: string): Promise<string[]> =>
 const isComplete = (api: Api, songs: number) =>
   until(
     `there are ${songs} songs`,
-    SOON_MS,
     async () => (await api('status')).catalog,
     (now) => now.songs === songs && !now.scanning && !now.rereading,
   );
@@ -66,7 +65,6 @@ async function twoComputers(t: Test, fill: (folder: string) => Promise<void>, so
   const synced = () =>
     until(
       'both are in sync',
-      SOON_MS,
       () => Promise.all(apis.map((api) => api('status'))),
       ([a, b]) => a.replication.digest === b.replication.digest,
     );
@@ -219,7 +217,6 @@ for (const release of [FIRST, SECOND, THIRD] as const)
       value: { songs },
     } = await until(
       'all files are read',
-      SOON_MS,
       () => old('search?q=&limit=100'),
       (found) => found.songs.flatMap((song: any) => [song, ...(song.versions ?? [])]).length === SONGS.files,
     );

@@ -9,7 +9,7 @@ import { effort, seeded } from '../../fixtures/effort.ts';
 import { file } from '../../fixtures/parts/library.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ROUNDS = effort({ short: 8, long: 100 });
@@ -43,7 +43,7 @@ t.test('warm answers equal fresh ones, for each person', async (t) => {
   let isAtticOnline = true;
   const met = async (): Promise<MusicApp> => {
     const { members } = await peer.core.session();
-    await until('the attic comes or goes', SOON_MS, () => members.isOnline(attic.core.id) === isAtticOnline, Boolean);
+    await until('the attic comes or goes', () => members.isOnline(attic.core.id) === isAtticOnline, Boolean);
     return MusicApp.of(peer);
   };
   let app = await met();
@@ -56,7 +56,7 @@ t.test('warm answers equal fresh ones, for each person', async (t) => {
       const library = await (await peer.core.session()).catalog.library();
       return Boolean(library.entry(description.song)?.exists) === exists;
     };
-    await until('the change arrives', SOON_MS, hasArrived, Boolean);
+    await until('the change arrives', hasArrived, Boolean);
   };
   const post = async (path: string, body: object): Promise<void> => {
     const headers = { 'content-type': 'application/json' };

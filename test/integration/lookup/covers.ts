@@ -11,9 +11,6 @@ import { settledPeer } from '../../fixtures/peer.ts';
 import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-/** Includes the real pauses between requests. */
-const FOUND_MS = 40_000;
-
 const coverOn = async (peer: Peer): Promise<string | null | undefined> => (await songsOf(peer))[0]?.cover;
 
 t.test('a found cover reaches every computer, outlasts a restart and a lost cache, and can be rejected', async (t) => {
@@ -28,12 +25,12 @@ t.test('a found cover reaches every computer, outlasts a restart and a lost cach
   await writeFile(join(one.music, 'one.flac'), flac({ tags: tags(title) }));
   const finder = await settledPeer(t, one);
   await finder.core.people(({ lookup }) => lookup.setOn(true));
-  const { value: cover } = await until('the cover is found', FOUND_MS, () => coverOn(finder), Boolean);
+  const { value: cover } = await until('the cover is found', () => coverOn(finder), Boolean);
   const serves = async (peer: Peer, query = ''): Promise<boolean> =>
     (await (await fetch(`${peer.httpUrl}/api/covers/${cover}${query}`)).blob()).type.startsWith('image/');
 
   let other = await settledPeer(t, two);
-  await until('the other computer shows it', FOUND_MS, () => coverOn(other), Boolean);
+  await until('the other computer shows it', () => coverOn(other), Boolean);
   t.same([await serves(other, '?size=50'), downloads()], [true, 1], 'it comes from the first computer');
 
   await other.stop();
@@ -42,13 +39,13 @@ t.test('a found cover reaches every computer, outlasts a restart and a lost cach
   await other.core.people(({ lookup }) => lookup.setOn(false));
   t.match(await (await fetch(`${other.httpUrl}/api/covers/${cover}`)).text(), /turn lookups on/);
   await other.core.people(({ lookup }) => lookup.setOn(true));
-  await until('it is fetched again', FOUND_MS, () => serves(other), Boolean);
+  await until('it is fetched again', () => serves(other), Boolean);
   t.same([await coverOn(other), downloads()], [cover, 2]);
 
   const url = `${other.httpUrl}/api/albums/${(await songsOf(other))[0]?.albumId}/cover/reject`;
   const post = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' };
   t.same([(await fetch(url, post)).status, (await fetch(url, post)).status], [200, 404]);
-  await until('it is gone everywhere', FOUND_MS, async () => (await coverOn(finder)) === null, Boolean);
+  await until('it is gone everywhere', async () => (await coverOn(finder)) === null, Boolean);
   t.notOk(await serves(finder));
   t.same(await readdir(one.music), ['one.flac']);
 });

@@ -7,7 +7,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const LYRICS = 'GET /api/songs/:id/lyrics';
@@ -30,7 +30,7 @@ const setLookup = (peer: Peer, isOn: boolean) => peer.core.people(({ lookup }) =
 
 async function songNamed(peer: Peer, title: string): Promise<{ params: { id: string } }> {
   const find = async () => (await songsOf(peer)).find((song) => song.title === title)?.id ?? '';
-  return { params: { id: (await until(`${title} is listed`, SOON_MS, find, Boolean)).value } };
+  return { params: { id: (await until(`${title} is listed`, find, Boolean)).value } };
 }
 
 t.test('in a private house', async (t) => {
@@ -98,7 +98,6 @@ t.test('a rejection holds on every computer, and files win even while they are o
   const hasStatus = (wanted: number) =>
     until(
       `the status is ${wanted}`,
-      SOON_MS,
       () => inKitchen.ask(LYRICS, one),
       ({ status }) => status === wanted,
     );

@@ -8,11 +8,11 @@ import { mbid } from '../../fixtures/lookup/releases.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const clientOf = async ({ core }: Peer) => (await core.session()).lookup;
-const soon = (what: string, check: () => boolean) => until(what, SOON_MS, async () => check(), Boolean);
+const soon = (what: string, check: () => boolean) => until(what, async () => check(), Boolean);
 
 t.test('one switch controls the house', async (t) => {
   const services = await lookupServices();
@@ -21,7 +21,7 @@ t.test('one switch controls the house', async (t) => {
   const { peer, data, run, attempt } = await commandHouse(t);
   const otherHome = await home(t);
   const other = await settledPeer(t, otherHome);
-  await until('the computers have met', SOON_MS, async () => (await songsOf(other)).length, Boolean);
+  await until('the computers have met', async () => (await songsOf(other)).length, Boolean);
 
   t.match((await attempt('house', 'set', 'lookup', 'yes')).stderr, /must be on or off/);
   for (const body of [{}, { copies: 3, lookup: true }])

@@ -7,7 +7,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { LOUDNESS_PREFIX } from '../../../lib/music/measured-loudness.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';
@@ -29,7 +29,7 @@ const gainsOf = (songs: readonly SongJson[]): Record<string, number | null> =>
 
 async function levelled(peer: Peer, count: number): Promise<readonly SongJson[]> {
   const holds = (songs: readonly SongJson[]): boolean => songs.filter((song) => song.trackLoudness).length >= count;
-  return (await until(`${count} songs have a gain`, SOON_MS, () => songsOf(peer), holds)).value;
+  return (await until(`${count} songs have a gain`, () => songsOf(peer), holds)).value;
 }
 
 async function measurementsOn(peer: Peer): Promise<string[]> {
@@ -62,7 +62,6 @@ t.test('untagged songs and cue tracks get gains on a computer without the files'
   t.equal(Math.round(albumLoudness?.gainDb ?? NaN), -6, 'the quiet song is too quiet to count for its album');
   const { value: passwords } = await until(
     'apps have a password',
-    SOON_MS,
     () => other.core.appPasswords(),
     (all) => all.length > 0,
   );
@@ -82,7 +81,7 @@ t.test('untagged songs and cue tracks get gains on a computer without the files'
   await rename(join(attic.music, 'Quiet.flac'), join(attic.music, 'Moved.flac'));
   await holder.core.folders.rescan();
   const gains = async () => gainsOf(await songsOf(other));
-  await until('the changes arrive', SOON_MS, gains, ({ Renamed, New }) => Renamed === -6 && New === 1);
+  await until('the changes arrive', gains, ({ Renamed, New }) => Renamed === -6 && New === 1);
   const after = await measurementsOn(other);
   t.equal(after.filter((each) => !before.includes(each)).length, 1, 'retagging and moving measure nothing again');
 
@@ -107,7 +106,6 @@ t.test('a busy computer measures only queued songs, and none on battery', { skip
   const looks = now.looks;
   await until(
     'it keeps waiting',
-    SOON_MS,
     () => now.looks,
     (count) => count > looks + 40,
   );
@@ -121,7 +119,6 @@ t.test('a busy computer measures only queued songs, and none on battery', { skip
   t.strictSame(gainsOf(await levelled(peer, 2)), { First: 1, Second: 2, Other: null });
   await until(
     'pages are told',
-    SOON_MS,
     () => events,
     (count) => count > 0,
   );

@@ -8,7 +8,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PHONE = contentId<DeviceId>('phone');
@@ -107,14 +107,14 @@ t.test('a page is a device for as long as it follows the news, and hears of each
   t.match(await get(`/api/queues/nora/${PHONE}`), { songs: [song?.id] });
   t.match(await get(`/api/queues/nora/${PHONE}/songs`), [{ id: song?.id }]);
   const listening = async (): Promise<any> => (await get('/api/house'))[0].listeners[0];
-  const { value: listener } = await until('the house shows who listens', SOON_MS, listening, Boolean);
+  const { value: listener } = await until('the house shows who listens', listening, Boolean);
   t.match(listener, { player: PHONE, person: 'Nora', song: { id: song?.id } });
   const beyond = await fetch(path, { method: 'POST', headers, body: JSON.stringify({ index: 5 }) });
   t.match([beyond.status, await beyond.json()], [400, { error: { code: 'BAD_USAGE' } }]);
   t.match(await get(`/api/queues/Ben/${PHONE}`), { error: { code: 'NOT_FOUND' } });
   gone.abort();
   const left = async (): Promise<any> => (await get('/api/queues'))[0];
-  const { value: queue } = await until('its music waits', SOON_MS, left, ({ playing }) => !playing);
+  const { value: queue } = await until('its music waits', left, ({ playing }) => !playing);
   t.strictSame([queue.devices, queue.index], [[], 0]);
   t.same(await get('/api/devices'), [], 'the phone is off');
 });

@@ -13,7 +13,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, networkOf, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, networkOf, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const BOOK = { songSeconds: [200], genre: 'Audiobook' };
@@ -30,21 +30,21 @@ t.test('after a power cut or sleep, a book stays paused where it was last heard'
 
   await kitchen.process.kill();
   kitchen = await kitchen.restart();
-  const afterCut = await kitchen.queueWhen('it is paused', ({ playing }) => !playing, 30_000);
+  const afterCut = await kitchen.queueWhen('it is paused', ({ playing }) => !playing);
   t.ok(afterCut.positionMs >= 21_000 && afterCut.positionMs <= heard.positionMs, `at ${afterCut.positionMs} ms`);
 
   await kitchen.speaker();
   const mpv = await kitchen.observeMpv();
   t.same(mpv.songs, [], 'the speaker has not started');
   await kitchen.update({ playing: true });
-  await until('it plays when asked', SOON_MS, () => mpv.isPlaying, Boolean);
+  await until('it plays when asked', () => mpv.isPlaying, Boolean);
 
   process.kill(kitchen.process.pid, 'SIGSTOP');
   await sleep(SLEEP_MS);
   process.kill(kitchen.process.pid, 'SIGCONT');
-  const afterSleep = await kitchen.queueWhen('it is paused again', ({ playing }) => !playing, 30_000);
+  const afterSleep = await kitchen.queueWhen('it is paused again', ({ playing }) => !playing);
   t.ok(afterSleep.positionMs < afterCut.positionMs + SLEEP_MS, `at ${afterSleep.positionMs} ms`);
-  await until('mpv is silent', SOON_MS, () => !mpv.isPlaying, Boolean);
+  await until('mpv is silent', () => !mpv.isPlaying, Boolean);
 });
 
 t.test(
@@ -102,12 +102,12 @@ t.test('every minute, a speaker stores the position that its output has reached'
   const stored = async () => (await remote.queues())[0]!.queue;
   const start = { songs: [songs[0]!.id as SongId], playing: true, devices: [device] };
   await remote.change({ who: profileNamed('Anna'), device }, start);
-  await until('the queue is marked', SOON_MS, stored, ({ sounding }) => sounding?.isRenewed === true);
+  await until('the queue is marked', stored, ({ sounding }) => sounding?.isRenewed === true);
 
   // The output has stalled for a while.
   seconds = 42;
   await clock.skip(RENEWAL_MS);
-  const { value: renewed } = await until('it is renewed', SOON_MS, stored, ({ positionMs }) => positionMs > 30_000);
+  const { value: renewed } = await until('it is renewed', stored, ({ positionMs }) => positionMs > 30_000);
   t.has(renewed, { positionMs: 42_000, playing: true });
 
   end.abort();

@@ -8,7 +8,6 @@ import { DEVICE } from '../../../peer/user-data/device.ts';
 import { asMachine, browserOf, privateHouse, joined } from '../../fixtures/private-house.ts';
 import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('hiding a device only appends to its record', async (t) => {
@@ -26,7 +25,7 @@ t.test('two computers that see one speaker', async (t) => {
   const driven = new ListedSpeaker(attic, 'Amplifier', { isDriven: true });
   const path = `/api/devices/${driven.id}`;
   const list = async (): Promise<any[]> => (await asMachine(kitchen, '/api/devices')).json;
-  await until('the driver is known', SOON_MS, list, ([first]) => first?.machine === attic.core.id);
+  await until('the driver is known', list, ([first]) => first?.machine === attic.core.id);
 
   await t.test("list it once, with the driver's volume and anyone's problem", async (t) => {
     const devices = await list();
@@ -52,7 +51,7 @@ t.test('two computers that see one speaker', async (t) => {
       (await gil.ask(`/api/queues/Gil/${driven.id}`, { songs: [], playing: true })).status;
     t.equal(await play(), 403);
     for (const speaker of [driven, watched]) speaker.unplug();
-    await until('it is offline', SOON_MS, list, ({ length }) => length === 0);
+    await until('it is offline', list, ({ length }) => length === 0);
     t.equal(await play(), 403);
     t.match((await asMachine(kitchen, path, { volume: 90 })).json.error, { message: /offline/ });
   });
@@ -67,7 +66,7 @@ t.test('two computers that see one speaker', async (t) => {
     t.match(await update({ devices: [KITCHEN], playing: true }), { status: 200 }, 'it can move to another device');
 
     const far = new ListedSpeaker(attic, 'Radio');
-    await until('it is listed', SOON_MS, list, ({ length }) => length === 1);
+    await until('it is listed', list, ({ length }) => length === 1);
     t.match(await update({ devices: [far.id], playing: true }), { status: 200 }, 'one computer that sees it is enough');
   });
 

@@ -77,7 +77,7 @@ t.test('a soak runs the named tests with a new seed each round, or else those th
   write('test/fixtures/part.ts', importOf('isLong'));
   write('test/unit/direct.ts', importOf('oneOf, seeded'));
   write('test/unit/indirect.ts', `import '../fixtures/part.ts';`);
-  write('test/unit/short.ts', importOf('timeLimit'));
+  write('test/unit/short.ts', importOf('oneOf'));
   t.match(soak('1', 'long').given, [/^given test\/unit\/direct\.ts test\/unit\/indirect\.ts with seed \d+$/]);
   const { given } = soak('3', 'short');
   t.match(given[0], /^given short with seed \d+$/);

@@ -13,10 +13,7 @@ import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts'
 const TITLES = ['Calm', 'Breeze', 'Storm', 'Wreck'];
 const QUEUE = `queues/Anna/${'5'.repeat(32)}`;
 
-t.setTimeout(120_000);
-
 t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { skip: releasedMissing() }, async (t) => {
-  t.setTimeout(110_000);
   const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const start = async (program: string, name: string, folders: Home) => {
     const started = await startProgram(t, program, [folders.music, '--data', folders.data, '--name', name, ...network]);

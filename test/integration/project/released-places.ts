@@ -11,10 +11,7 @@ import { networkOf } from '../../fixtures/whole-peer.ts';
 const isInBook = (_: unknown, i: number): boolean => i % 8 === 0;
 const songSeconds = Array.from({ length: 17 }, (_, i) => (isInBook(_, i) ? 100 : 0.1));
 
-t.setTimeout(120_000);
-
 t.test(`a book passes between ${NINTH} and this version`, { skip: mpvMissing || releasedMissing() }, async (t) => {
-  t.setTimeout(110_000);
   const shared = { network: networkOf(t), songSeconds, genre: 'Audiobook', program: releasedProgram() };
   const [old, outdated] = await Promise.all([
     PlaybackProgram.start(t, { ...shared, name: 'old', isSpeaker: true }),

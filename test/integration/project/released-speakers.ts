@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import type { WholeQueueJson } from '../../../lib/api/playback.ts';
 import { PlaybackProgram, mpvMissing, type MpvObserver, QUEUE_PATH } from '../../fixtures/houses/playback-program.ts';
 import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
-import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = mpvMissing || releasedMissing();
@@ -33,7 +33,6 @@ const songsOn = async (computer: PlaybackProgram): Promise<readonly string[]> =>
 const hears = (mpv: MpvObserver, song: string | undefined): Promise<unknown> =>
   until(
     `mpv is playing ${song}`,
-    SOON_MS,
     () => mpv.isPlaying && mpv.songs.at(-1),
     (now) => now === song,
   );
@@ -75,7 +74,6 @@ t.test(`a ${NINTH} speaker follows queues of the current version`, { skip }, asy
   for (let index = 1; index <= firstSongs + 1; index += 1) {
     const { value: known } = await until(
       'the radio stays ahead',
-      SOON_MS,
       () => songsOn(old),
       ({ length }) => length > index + 3,
     );
@@ -88,38 +86,32 @@ t.test(`a ${NINTH} speaker follows queues of the current version`, { skip }, asy
   await old.queueWhen('the sleep timer stops it', ({ playing }) => !playing);
   await until(
     'mpv is silent',
-    SOON_MS,
     () => mpv.isPlaying,
     (isPlaying) => !isPlaying,
   );
 });
 
-t.test(
-  `a current speaker follows a queue that is made and edited on ${NINTH}`,
-  { skip, timeout: 120_000 },
-  async (t) => {
-    const { old, current, songs, speaker } = await startBoth(t, 'current');
-    const [a, b, c, d, e] = songs;
-    const mpv = await current.observeMpv();
-    await old.update({ songs: [a, b, c], playing: true, devices: [speaker] });
-    await hears(mpv, a);
-    await playOut(old, current, mpv, b);
+t.test(`a current speaker follows a queue that is made and edited on ${NINTH}`, { skip }, async (t) => {
+  const { old, current, songs, speaker } = await startBoth(t, 'current');
+  const [a, b, c, d, e] = songs;
+  const mpv = await current.observeMpv();
+  await old.update({ songs: [a, b, c], playing: true, devices: [speaker] });
+  await hears(mpv, a);
+  await playOut(old, current, mpv, b);
 
-    await old.update({ songs: [a, b, d, c], index: 1, positionMs: 5_000 });
-    await playOut(old, current, mpv, d);
-    await old.update({ songs: [d, e, c], index: 0, positionMs: 5_000 });
-    await playOut(old, current, mpv, e);
-    await old.update({ index: 2 });
-    await hears(mpv, c);
-    t.strictSame(mpv.songs, [a, b, d, e, c], 'mpv followed every edit');
-    for (const computer of [old, current]) t.strictSame(await songsOn(computer), [d, e, c], 'both versions agree');
+  await old.update({ songs: [a, b, d, c], index: 1, positionMs: 5_000 });
+  await playOut(old, current, mpv, d);
+  await old.update({ songs: [d, e, c], index: 0, positionMs: 5_000 });
+  await playOut(old, current, mpv, e);
+  await old.update({ index: 2 });
+  await hears(mpv, c);
+  t.strictSame(mpv.songs, [a, b, d, e, c], 'mpv followed every edit');
+  for (const computer of [old, current]) t.strictSame(await songsOn(computer), [d, e, c], 'both versions agree');
 
-    await old.update({ playing: false });
-    await until(
-      'mpv pauses',
-      SOON_MS,
-      () => mpv.isPlaying,
-      (isPlaying) => !isPlaying,
-    );
-  },
-);
+  await old.update({ playing: false });
+  await until(
+    'mpv pauses',
+    () => mpv.isPlaying,
+    (isPlaying) => !isPlaying,
+  );
+});

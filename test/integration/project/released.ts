@@ -19,7 +19,7 @@ import {
   type Started,
   startProgram,
 } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = Number(process.env['SONGS'] ?? 80);
@@ -60,7 +60,6 @@ t.test(
     const old = await startProgram(t, released, [hall.music, '--data', hall.data, '--name', 'hall', ...options]);
     await until(
       'the old machine knows all songs of the other',
-      SOON_MS,
       () => totalOf(old.http),
       (total) => total === SONGS,
     );
@@ -84,13 +83,11 @@ t.test(
     const playing = await fetch(`${updated.http}/api/songs/${song?.id}/audio?original=1`);
     await until(
       'all known files were read again',
-      2 * SOON_MS,
       () => get<StatusJson>(updated.http, '/api/status'),
       ({ catalog }) => !catalog.scanning && catalog.rereading === 0,
     );
     await until(
       'the other computer shows what was read',
-      SOON_MS,
       () => songsOf(other.http, 'Lantern Street'),
       ([shown]) => shown?.artist === 'Nora Feld' && shown.album === 'Blue Hour',
     );
@@ -152,7 +149,6 @@ t.test(`a house of ${SECOND} keeps its accounts, corrections and queues`, { skip
   };
   await until(
     'the login works on both computers',
-    SOON_MS,
     () => read(inHall, 'session'),
     ({ user }) => user?.name === 'Nora',
   );
@@ -160,7 +156,6 @@ t.test(`a house of ${SECOND} keeps its accounts, corrections and queues`, { skip
   const idOn = async (browser: Browser, title: string): Promise<string> => {
     const { value } = await until(
       'both songs are listed',
-      SOON_MS,
       () => allSongs(browser),
       ({ length }) => length === 2,
     );
@@ -181,7 +176,6 @@ t.test(`a house of ${SECOND} keeps its accounts, corrections and queues`, { skip
   });
   await until(
     'the queue reaches the other computer',
-    SOON_MS,
     () => read(inHall, 'queues'),
     ({ length }) => length === 1,
   );
@@ -195,9 +189,7 @@ t.test(`a house of ${SECOND} keeps its accounts, corrections and queues`, { skip
       songs: (await allSongs(browser)).map(({ title, album }) => `${title}, ${album}`).sort(),
       queues: (await read(browser, 'queues')).map(({ song, repeat }: QueueJson) => `${song?.title}, repeat ${repeat}`),
     });
-    await until(`${who} shows the changes of both computers`, SOON_MS, state, (now) =>
-      isDeepStrictEqual(now, expected),
-    );
+    await until(`${who} shows the changes of both computers`, state, (now) => isDeepStrictEqual(now, expected));
     for (const [id, file] of [
       [atticSong, files.Attic],
       [hallSong, files.Hall],

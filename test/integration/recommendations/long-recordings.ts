@@ -6,7 +6,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { until } from '../../lab/until.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const SECONDS = { 'Song A': 2, 'Song B': 3, 'Set A': 1_300, 'Set B': 1_301 };
 
@@ -21,7 +21,6 @@ t.test('radio leaves out long recordings, unless it starts from one', async (t) 
   const peer = await settledPeer(t, { music, data });
   await until(
     'all are listed',
-    SOON_MS,
     () => songsOf(peer),
     ({ length }) => length === 4,
   );

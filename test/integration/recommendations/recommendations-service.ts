@@ -12,7 +12,8 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 const SONGS = 24;
 const ANNA = profileNamed('Anna');
@@ -20,7 +21,7 @@ const ROLE = 'recommendations';
 const OTHER_ROLES: readonly Role[] = ['users', 'music'];
 
 async function until(what: string, isTrue: () => unknown): Promise<void> {
-  const deadline = Date.now() + SOON_MS;
+  const deadline = Date.now() + PATIENCE_MS;
   while (!(await isTrue())) {
     if (Date.now() > deadline) throw new Error(`timed out waiting until ${what}`);
     await setTimeout(20);
@@ -52,7 +53,7 @@ t.test('killing the service in mid-work interrupts no playback, and the mixes st
   const source = await peers[1].core.audio(long, { original: true });
   const parts: Uint8Array[] = [];
   const play = async (from: number, to: number): Promise<void> => {
-    for await (const part of source?.read(from, to, AbortSignal.timeout(SOON_MS)) ?? []) parts.push(part);
+    for await (const part of source?.read(from, to, AbortSignal.timeout(PATIENCE_MS)) ?? []) parts.push(part);
   };
   const bytes = source?.bytes ?? 0;
   let hasArrived = false;

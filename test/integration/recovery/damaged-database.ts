@@ -12,7 +12,7 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { copyData, openLog } from '../../fixtures/log-pages.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
-import { type Home, home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { type Home, home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const DAY_MS = 86_400_000;
@@ -146,7 +146,7 @@ t.test('status says when another computer has sent the lost changes back', async
   const after = await computer(t, 'attic', folders);
   t.strictSame(...(await eventually(() => playlistsOn(after), ['Marsh', 'New'])));
   const isSaid = (status: string): boolean => /changes were lost.*in sync with hall again/.test(status);
-  await until('status names hall', SOON_MS, () => statusOn(after), isSaid);
+  await until('status names hall', () => statusOn(after), isSaid);
   t.strictSame(await databaseOf(hall), INTACT);
 });
 
@@ -227,7 +227,7 @@ t.test('damage that is found after the start is reported, and no good backup is 
   const clock = { ...systemClock, wall: () => systemClock.wall() + 2 * DAY_MS };
   const attic = await computer(t, 'attic', folders, { clock });
   const advice = () => attic.events.find(({ what }) => String(what).startsWith('the database is damaged'))?.['what'];
-  t.match(String((await until('the damage is logged', SOON_MS, advice, Boolean)).value), 'restore --database');
+  t.match(String((await until('the damage is logged', advice, Boolean)).value), 'restore --database');
   t.strictSame(await databaseOf(attic), { damaged: true, lossNoticedAtMs: null, backup: backup.name });
   t.match(await statusOn(attic), /database is damaged.*restore --database/);
 

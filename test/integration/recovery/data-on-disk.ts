@@ -11,7 +11,7 @@ import { carryOut } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const DAY_MS = 86_400_000;
@@ -74,7 +74,6 @@ t.test('a disk that returns gets a backup', async (t) => {
   await rename(`${disk}-unplugged`, disk);
   await until(
     'Ben is on the disk',
-    SOON_MS,
     () => readBackupDisk(disk),
     ({ backups }) => backups[0]?.people.length === 2,
   );
@@ -87,12 +86,12 @@ t.test('a new account and a private playlist reach the disk on the same day', as
   await settled(laptop);
   await laptop.api.post('users/add', { name: 'Anna', password: PASSWORD });
   const accounts = async () => (await readBackupDisk(disk)).backups.flatMap((backup) => backup.accounts);
-  await until('Anna is on the disk', SOON_MS, accounts, (all) => all.some(({ name }) => name === 'Anna'));
+  await until('Anna is on the disk', accounts, (all) => all.some(({ name }) => name === 'Anna'));
   await settled(laptop);
   await laptop.api.post('playlists', { profile: 'Anna', name: 'Presents', visibility: 'private' });
   const path = async () => (await readBackupDisk(disk)).backups.find(({ isPrivate }) => isPrivate)?.path as string;
   const saved = async () => linesOf(await readFile(await path())).find(({ name }) => name === 'Presents');
-  t.has((await until('her playlist is on the disk', SOON_MS, saved, Boolean)).value, { visibility: 'private' });
+  t.has((await until('her playlist is on the disk', saved, Boolean)).value, { visibility: 'private' });
 });
 
 t.test('a new database neither replaces nor outranks the earlier backups', async (t) => {

@@ -3,7 +3,7 @@ import t from 'tap';
 import { PASSWORD } from '../../fixtures/private-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { COPYING_MS, dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { until } from '../../lab/until.ts';
 
 const songs = effort({ short: 12, long: 2000 });
@@ -27,7 +27,6 @@ t.test('the disk alone brings back the music, the accounts and what each person 
   await api.post('backup-disk/setup', { ...request, passwords });
   await until(
     'the music is restored',
-    COPYING_MS,
     () => api.get('restore'),
     ({ state }) => state === 'done',
   );

@@ -11,7 +11,7 @@ import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { expectFixed, expectNoProblems, expectProblem } from '../../fixtures/problems.ts';
 import { run } from '../../fixtures/command.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const album = (music: string, name: string, titles: readonly string[]): Promise<string> =>
   writeAlbum(music, { artist: 'Ida Marsh', album: name, year: 2003, titles, format: 'flac', seconds: 1 });
@@ -122,7 +122,6 @@ for (const mode of [['--computer', 'attic'], ['--copy-only']])
     await second.api.post('restore', { ...request, to: music, originalNames: true });
     await until(
       'three songs are restored',
-      SOON_MS,
       () => second.peer.core.restore.latest?.restored,
       (n) => n === 3,
     );

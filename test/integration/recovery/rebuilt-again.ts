@@ -11,7 +11,7 @@ import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
 import { DUSK, homeWithPlaylist, playlistsOn, save, shows } from '../../fixtures/music/followed-playlist.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const newDisk = async (t: Test): Promise<string> => (await home(t)).music;
@@ -28,7 +28,6 @@ async function rebuild(t: Test, from: string, songs: number): Promise<Computer> 
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music, backup: best?.path, passwords });
   await until(
     'the music is restored',
-    SOON_MS,
     () => fresh.api.get('restore'),
     ({ state }) => state === 'done',
   );
@@ -131,7 +130,6 @@ t.test('another computer of the house comes first once it has the changes that a
   const back = await computer(t, 'laptop', laptop);
   await until(
     'D has arrived',
-    SOON_MS,
     () => playlistsOn(desk.api),
     ({ length }) => length === 3,
   );

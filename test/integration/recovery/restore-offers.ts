@@ -11,7 +11,7 @@ import { PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
 import { dataOn, lostHouse } from '../../fixtures/houses/lost-house.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = { '1.flac': song(1), '2.flac': song(2), '3.flac': song(3) };
@@ -26,7 +26,7 @@ async function disksOf(one: Computer): Promise<RestoreDiskJson[]> {
     disks = list.disks;
     return !list.isBusy && !list.isLooking;
   };
-  await until('the disks are compared', SOON_MS, isReady, Boolean);
+  await until('the disks are compared', isReady, Boolean);
   return disks;
 }
 

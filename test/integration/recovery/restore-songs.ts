@@ -12,7 +12,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PNG = Buffer.from(
@@ -47,7 +47,6 @@ t.test('an album that was deleted by mistake comes back with its cover, lyrics a
   t.match((await hall.run('status')).stdout, /5 songs disappeared from the library .* restore --deleted/);
   await until(
     'the log warns',
-    SOON_MS,
     async () => hall.events,
     (events) => events.some(({ event }) => event === 'mass-deletion'),
   );

@@ -10,7 +10,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
-import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const SONGS = 100;
@@ -65,10 +65,10 @@ t.test('every play arrives once, through outages, limits and a kill', { skip: re
   const beforeKill = [brainz.received.length, fm.received.length];
   for (let second = 0; second < SECONDS; second += 1)
     if (second !== 1) await playAll(second % 2 ? old.http : peer.httpUrl, second);
-  await until('the sender is missed', SOON_MS, status, (all) => all[0][1] === 'offline');
+  await until('the sender is missed', status, (all) => all[0][1] === 'offline');
 
   await start();
-  await until('all are sent', (SECONDS + 1) * SOON_MS, status, (all) => String(all) === String(both(0, null)));
+  await until('all are sent', status, (all) => String(all) === String(both(0, null)));
   for (const [i, { received }] of [brainz, fm].entries()) {
     t.strictSame([...new Set(received)].sort(), expected.sort());
     t.equal(new Set(received.slice(beforeKill[i])).size, received.length - beforeKill[i]!, 'nothing else is repeated');

@@ -39,7 +39,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { fillCache } from '../../fixtures/made-song.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { served } from '../../fixtures/served.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const MiB = 1024 * 1024;
 const peerId = (n: number): PeerId => String(n).padStart(32, '0') as PeerId;
@@ -285,7 +285,7 @@ t.test('a reader of one part caches only as far ahead as it asks', async (t) => 
   await collect(listener.payloads.open({ ...range, aheadBytes: 9 * CHUNK_BYTES }));
   const cached = async (): Promise<number[]> =>
     [...Array(200).keys()].filter((index) => listener.cache.hasChunk(song.payload, index));
-  const { value } = await until('the part is cached', SOON_MS, cached, ({ length }) => length >= 10);
+  const { value } = await until('the part is cached', cached, ({ length }) => length >= 10);
   t.same(value, [100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
   t.ok(await listener.payloads.fill(range), 'the rest can still be fetched');
 });
@@ -1148,7 +1148,7 @@ t.test('a distant computer is not asked while a nearby one answers, however slow
   const [far, near] = [distant(link(1, holder)), link(2, holder, (_, __, honest) => gate.then(honest))];
   listener.crowd.links = [far, near];
   const read = collect(listener.payloads.open(rangeOf(song)));
-  await until('the nearby computer is asked', SOON_MS, () => near.asked.length, (count) => count > 1);
+  await until('the nearby computer is asked', () => near.asked.length, (count) => count > 1);
   for (let ms = 20; ms < NEARBY_SILENT_MS; ms += 20) await clock.advance(20);
   open();
   t.ok((await read).equals(song.bytes));
@@ -1173,7 +1173,7 @@ t.test('a distant computer is asked for the header and only the first chunk in o
   const far = distant(link(1, holder, (_, __, honest) => gate.then(honest)));
   listener.crowd.links = [far];
   const read = collect(listener.reader.open({ file, start: 0, end: sizeOf(file) }));
-  await until('a chunk is requested', SOON_MS, () => far.asked.length, (count) => count > 2);
+  await until('a chunk is requested', () => far.asked.length, (count) => count > 2);
   t.same(far.asked.map(([method, [, number]]) => `${method} ${number}`), ['edge 0', 'manifest 0', 'chunk 0']);
   open();
   t.ok((await read).equals(Buffer.concat([prefix, song.bytes])));
@@ -1199,7 +1199,7 @@ t.test('a copy within the LAN never uses a distant computer, but a listener who 
   const [near, far] = [link(1, holder, lost), distant(link(2, holder))];
   listener.crowd.links = [near, far];
   const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach: NEARBY });
-  await until('the copy has failed twice', SOON_MS, () => near.asked.length, (count) => count > 1);
+  await until('the copy has failed twice', () => near.asked.length, (count) => count > 1);
   t.same(far.asked, []);
   t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
   t.ok(await copied);
@@ -1214,7 +1214,7 @@ t.test('a rate limit holds a copy back, but not a listener', async (t) => {
   const stop = new AbortController();
   const reach = limit.reach([owner.peer]);
   const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach, signal: stop.signal });
-  await until('the first chunks have arrived', SOON_MS, () => listener.cache.hasChunk(song.payload, 3), Boolean);
+  await until('the first chunks have arrived', () => listener.cache.hasChunk(song.payload, 3), Boolean);
   t.ok(limit.waitMs >= 4_000, 'four chunks use up four seconds');
   t.equal(owner.asked.filter(([method]) => method === 'chunk').length, 4);
   t.same(laptop.asked, [], 'only the named distant computers are asked');

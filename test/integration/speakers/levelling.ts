@@ -9,7 +9,7 @@ import { Speaker } from '../../../peer/speakers/speaker.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a measurement changes the gain of the next song, but not of the one that is playing', async (t) => {
@@ -51,7 +51,7 @@ t.test('a measurement changes the gain of the next song, but not of the one that
   const device = contentId<DeviceId>('kitchen');
   const owner = { who: profileNamed('Anna'), device };
   const gets = async (...wanted: string[]): Promise<void> => {
-    await until('the output is told', SOON_MS, () => calls.length >= wanted.length, Boolean);
+    await until('the output is told', () => calls.length >= wanted.length, Boolean);
     t.strictSame(calls.splice(0), wanted);
   };
   await remote.change(owner, { songs: songs.map(({ id }) => id as SongId), playing: true, devices: [device] });

@@ -4,7 +4,7 @@ import { findProgram } from '../../../lib/programs.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { startOutputs } from '../../../peer/speakers/outputs.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const withMpv = { skip: (await findProgram('mpv')) === undefined && 'mpv is not installed' };
@@ -13,7 +13,7 @@ await t.test('a peer runs its speaker only when asked, and stops it with itself'
   const quiet = await settledPeer(t, await home(t), { speaker: true });
   const peer = await settledPeer(t, await home(t), { speaker: true, runsOutputs: true });
   const { devices } = peer.core.house;
-  await until('the speaker is listed', SOON_MS, () => devices.all().length > 0, Boolean);
+  await until('the speaker is listed', () => devices.all().length > 0, Boolean);
   t.match(devices.all(), [{ id: speakerIdOf(peer.core.id), type: 'speaker', isHere: true }]);
   t.same(quiet.core.house.devices.all(), []);
   await peer.stop();

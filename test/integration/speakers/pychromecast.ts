@@ -11,7 +11,8 @@ import { decodeTrack } from '../../fixtures/cast/decoder.ts';
 import type { CastReceiver } from '../../fixtures/cast/receiver.ts';
 import { castMedia, castPair } from '../../fixtures/cast/sender.ts';
 import { withFfmpeg } from '../../fixtures/music/images.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
+import { until } from '../../lab/until.ts';
 
 /** Debian installs its packages for this interpreter only. */
 const PYTHON = '/usr/bin/python3';
@@ -67,7 +68,7 @@ const missing = spawnSync(PYTHON, ['-c', 'import pychromecast']).status !== 0 &&
 t.test("our messages match pychromecast's", { skip: missing || withFfmpeg.skip }, async (t) => {
   const theirs = await castPair(t, decodeTrack);
   const argv = ['-c', SENDER, JSON.stringify([theirs.port, first, second])];
-  const { stdout } = await promisify(execFile)(PYTHON, argv, { timeout: SOON_MS });
+  const { stdout } = await promisify(execFile)(PYTHON, argv, { timeout: PATIENCE_MS });
   t.strictSame(
     JSON.parse(stdout),
     [first.title, first.artist, first.coverUrl],
@@ -89,6 +90,6 @@ t.test("our messages match pychromecast's", { skip: missing || withFfmpeg.skip }
 t.test('the receiver decodes a stream that has no end', withFfmpeg, async (t) => {
   const { receiver, renderer } = await castPair(t, decodeTrack);
   await renderer.load({ ...first, url: `${origin}/live`, contentType: 'audio/mpeg', durationMs: 0 });
-  await until('a second is decoded', SOON_MS, () => receiver.render(4 * 44_100), Boolean);
+  await until('a second is decoded', () => receiver.render(4 * 44_100), Boolean);
   t.has(await renderer.status(), { state: 'playing', seconds: 1 });
 });

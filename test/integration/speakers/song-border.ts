@@ -8,7 +8,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function withTwoSongs(t: Test) {
@@ -51,11 +51,10 @@ t.test("the next song is not moved to the former one's position", async (t) => {
     now: () => house.time.now(),
     onTrouble: (why) => t.fail(why),
   }).run(end.signal);
-  await until('the next song is loaded', SOON_MS, () => hasNext, Boolean);
+  await until('the next song is loaded', () => hasNext, Boolean);
   await peer.core.people(({ devices }) => devices.change(device, { name: 'Kitchen' }));
   await until(
     'the queue has moved on',
-    SOON_MS,
     () => remote.queues(),
     ([one]) => one?.place.index === 1,
   );
@@ -96,11 +95,11 @@ t.test('a correction in the last moments of a song does not load it again, but a
     now: () => house.time.now(),
     onTrouble: (why) => t.fail(why),
   }).run(end.signal);
-  await until('the song is loaded', SOON_MS, () => loads.length, Boolean);
+  await until('the song is loaded', () => loads.length, Boolean);
   await change({ positionMs: 57_200 });
-  await until('the correction is seen', SOON_MS, () => statesSeen.size > 1, Boolean);
+  await until('the correction is seen', () => statesSeen.size > 1, Boolean);
   await change({ positionMs: 10_000 });
-  await until('the seek is followed', SOON_MS, () => loads.at(-1)! < 50, Boolean);
+  await until('the seek is followed', () => loads.at(-1)! < 50, Boolean);
 
   end.abort();
   await ended;

@@ -15,7 +15,7 @@ import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const TITLES = ['Rock & <Roll>', 'Two', 'Three', 'Four'];
@@ -30,7 +30,7 @@ async function start(t: Test, { seconds = 60 } = {}) {
   const peer = await settledPeer(t, folders);
   const client = await Client.local(folders.data);
   const eventually = async <T>(claim: string, read: () => T | Promise<T>, holds: (value: T) => boolean = Boolean) =>
-    (await until(claim, SOON_MS, read, holds)).value;
+    (await until(claim, read, holds)).value;
   const all = await eventually(
     'the songs are known',
     () => songsOf(peer),

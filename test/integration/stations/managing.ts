@@ -12,7 +12,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { file, head, stationDirectory, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const JAZZ = 'http://radio.example/jazz';
@@ -114,7 +114,6 @@ t.test('music apps get an address that plays for a station that is a playlist', 
   t.equal(await opened(streamUrl), 'sound');
   await until(
     'the station is let go',
-    SOON_MS,
     () => sockets.size,
     (size) => size === 0,
   );
@@ -204,7 +203,6 @@ t.test("stations from the command line move in without changing the household's 
   t.match(await asMachine(laptop, '/api/network/join', { code, bring: true }), { status: 200 });
   await until(
     'the station arrives',
-    SOON_MS,
     () => listed(),
     (names) => names.join().includes('Attic'),
   );

@@ -12,12 +12,11 @@ import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-prog
 import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
-import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const eventually = (claim: string, holds: () => unknown) => until(claim, SOON_MS, holds, Boolean);
+const eventually = (claim: string, holds: () => unknown) => until(claim, holds, Boolean);
 
-t.setTimeout(120_000);
 t.test('a station plays for as long as it exists and its device is there', async (t) => {
   const clock = new SkippingClock();
   const { core } = await settledPeer(t, await home(t), { clock });
@@ -51,7 +50,7 @@ t.test('a station plays for as long as it exists and its device is there', async
 
 t.test(
   'a station follows a song on mpv, beside a computer of 0.9',
-  { skip: mpvMissing || releasedMissing(), timeout: 120_000 },
+  { skip: mpvMissing || releasedMissing() },
   async (t) => {
     const shared = { network: networkOf(t), songSeconds: [2, 60] };
     const [current, old] = await Promise.all([

@@ -17,7 +17,7 @@ import { file, head, redirect, stationServer, TEST_INTERNET } from '../../fixtur
 import { until } from '../../lab/until.ts';
 
 const withFfmpeg = { skip: spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed' };
-const eventually = (claim: string, holds: () => boolean) => until(claim, 20_000, holds, Boolean);
+const eventually = (claim: string, holds: () => boolean) => until(claim, holds, Boolean);
 
 function tuneTo(t: Test, url: string, { isLocal = false, canConvert = false, internet = {} as InternetOptions } = {}) {
   const id = stationIdOf(url);

@@ -4,7 +4,7 @@ import t from 'tap';
 import { keepHeapSmall } from '../../../lib/system/heap-size.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { openReplica } from '../../fixtures/replica.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 /** V8 doesn't show its flags, but this tag is derived from them. */
 const flags = cachedDataVersionTag;
@@ -25,5 +25,5 @@ t.test('a large commit lets the heap grow for a while, and a small one does not'
 
   await write(1_000);
   t.not(flags(), small);
-  await until('the heap is small again', SOON_MS, flags, (now) => now === small);
+  await until('the heap is small again', flags, (now) => now === small);
 });

@@ -16,7 +16,7 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const PATH = process.env['PATH'];
@@ -47,7 +47,7 @@ async function house(t: Test, name: string, image: Buffer, starts: readonly stri
   const listener = await settledPeer(t, empty, { cacheBytes: 100e6, background });
   const areListed = (songs: readonly SongJson[]): boolean =>
     songs.length === starts.length && songs.every(({ machines }) => machines === 1);
-  const { value } = await until('the tracks are listed', SOON_MS, () => songsOf(listener), areListed);
+  const { value } = await until('the tracks are listed', () => songsOf(listener), areListed);
   const songs = value.toSorted((a, b) => a.track - b.track) as [SongJson, SongJson, ...SongJson[]];
   return { owner, listener, songs, folders: empty, path: join(owned.music, name) };
 }
@@ -90,7 +90,7 @@ await t.test('playing a track and prefetching the next fetches little of a long 
   const served = async (): Promise<number> =>
     Number(/^spotify_peer_served_bytes_total (\d+)/m.exec(await (await fetch(`${owner.httpUrl}/metrics`)).text())?.[1]);
   await bytesOf(fetch(`${listener.httpUrl}/api/songs/${now.id}/audio?next=${next.id}`));
-  await until('the next track is prefetched', SOON_MS, served, (bytes) => bytes > now.sizeBytes + next.sizeBytes);
+  await until('the next track is prefetched', served, (bytes) => bytes > now.sizeBytes + next.sizeBytes);
   t.equal((await bytesOf(get(listener, next))).length, next.sizeBytes);
   t.ok((await served()) < image.length / 3, `${await served()} of ${image.length} bytes`);
 });
@@ -146,7 +146,6 @@ await t.test('without ffmpeg, every way to play a WavPack track says what is mis
   t.teardown(() => end.abort());
   await until(
     'the speaker is on',
-    SOON_MS,
     () => remote.devices(),
     (all) => all.some(({ id }) => id === device),
   );
@@ -154,7 +153,6 @@ await t.test('without ffmpeg, every way to play a WavPack track says what is mis
   await remote.change({ who: profileNamed('Anna'), device }, queue);
   await until(
     'the speaker gives up',
-    SOON_MS,
     () => remote.queues(),
     ([first]) => first?.place.playing === false,
   );

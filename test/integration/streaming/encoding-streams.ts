@@ -9,7 +9,7 @@ import { flac, mp3 } from '../../fixtures/audio.ts';
 import { decoded, withFfmpeg } from '../../fixtures/music/images.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const bytesOf = async (answer: Response | Promise<Response>): Promise<Buffer> =>
@@ -32,11 +32,11 @@ async function house(t: Test) {
   let owner = await settledPeer(t, lossless);
   const listener = await settledPeer(t, lossy, { cacheBytes: 0 });
   const isMerged = ([first, second]: readonly SongJson[]): boolean => !second && first?.versions?.length === 1;
-  const { value } = await until('the song is listed once', SOON_MS, () => songsOf(listener), isMerged);
+  const { value } = await until('the song is listed once', () => songsOf(listener), isMerged);
   const { id } = value[0] as SongJson;
   const { streaming } = await listener.core.session();
   const best = async () => (await streaming.encoding(id as SongId, {}))?.shown.description.codec;
-  const becomes = (codec: string) => until(`${codec} is the best`, 2 * SOON_MS, best, (now) => now === codec);
+  const becomes = (codec: string) => until(`${codec} is the best`, best, (now) => now === codec);
   await becomes('flac');
   return {
     id,

@@ -6,7 +6,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { gainOf } from '../../../lib/music/loudness.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffprobe', ['-version']).status !== 0 && 'ffmpeg is not installed';
@@ -47,16 +47,11 @@ t.test('reported cases', { skip }, async (t) => {
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
   const peer = await settledPeer(t, folders, { cacheBytes: 100e6, loudness });
   const progress = async () => (await get<StatusJson>(`${peer.httpUrl}/api/status`)).loudness;
-  await until(
-    'all songs wait for power',
-    SOON_MS,
-    progress,
-    (now) => now?.remaining === 8 && now.waitingFor === 'battery',
-  );
+  await until('all songs wait for power', progress, (now) => now?.remaining === 8 && now.waitingFor === 'battery');
   isOnBattery = false;
-  await until('all songs are measured', SOON_MS, progress, (now) => now?.remaining === 0 && now.waitingFor === null);
+  await until('all songs are measured', progress, (now) => now?.remaining === 0 && now.waitingFor === null);
   const password = async () => (await peer.core.appPasswords())[0];
-  const { value: p } = await until('apps have a password', SOON_MS, password, Boolean);
+  const { value: p } = await until('apps have a password', password, Boolean);
   const songs = await songsOf(peer);
   const song = (title: string): SongJson => songs.find((each) => each.title === title) as SongJson;
   const url = (call: string, title: string): string =>

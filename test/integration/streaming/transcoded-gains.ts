@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { contentId } from '../../../lib/ids.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const skip = spawnSync('ffprobe', ['-version']).status !== 0 && 'ffmpeg is not installed';
@@ -32,11 +32,11 @@ t.test('a transcoded song has its gains, also after they were changed', { skip }
   const peer = await settledPeer(t, folders, { cacheBytes: 100e6 });
   const songWith = async (gainDb: number) => {
     const read = async () => (await songsOf(peer)).find((song) => song.trackLoudness?.gainDb === gainDb);
-    return (await until('the song is scanned', SOON_MS, read, Boolean)).value?.id;
+    return (await until('the song is scanned', read, Boolean)).value?.id;
   };
   const id = await songWith(-9.5);
   const password = async () => (await peer.core.appPasswords())[0];
-  const { value: p } = await until('apps have a password', SOON_MS, password, Boolean);
+  const { value: p } = await until('apps have a password', password, Boolean);
   const app = `${peer.httpUrl}/rest/stream?u=anna&p=${p}&id=so-${id}`;
 
   const replayGain = {
@@ -63,9 +63,9 @@ t.test('a measurement changes no byte of a transcoded stream, so it can be resum
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
   const peer = await settledPeer(t, folders, { cacheBytes: 100e6, loudness });
   const song = async () => (await songsOf(peer))[0];
-  const { value: before } = await until('the song is scanned', SOON_MS, song, Boolean);
+  const { value: before } = await until('the song is scanned', song, Boolean);
   const password = async () => (await peer.core.appPasswords())[0];
-  const { value: p } = await until('apps have a password', SOON_MS, password, Boolean);
+  const { value: p } = await until('apps have a password', password, Boolean);
   const paths = [
     `rest/stream?u=anna&p=${p}&id=so-${before?.id}&format=mp3`,
     `api/songs/${before?.id}/audio?transcode=mp3`,
@@ -77,6 +77,6 @@ t.test('a measurement changes no byte of a transcoded stream, so it can be resum
   const unmeasured = await Promise.all(paths.map(resume));
   t.equal((await song())?.trackLoudness, null);
   isOnBattery = false;
-  await until('the song is measured', SOON_MS, song, (now) => Boolean(now?.trackLoudness));
+  await until('the song is measured', song, (now) => Boolean(now?.trackLoudness));
   t.strictSame(await Promise.all(paths.map(resume)), unmeasured);
 });

@@ -24,7 +24,7 @@ import { ManualClock } from '../../fixtures/clocks.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
 import { specification } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** Of each song. */
@@ -60,7 +60,6 @@ async function house(t: Test) {
     value: [p = ''],
   } = await until(
     'apps have a password',
-    SOON_MS,
     () => peer.core.appPasswords(),
     ({ length }) => length > 0,
   );
@@ -258,7 +257,6 @@ t.test('music apps', { skip }, async (t) => {
     gone.abort();
     await until(
       'it has ended',
-      SOON_MS,
       async () => lives(first),
       (is) => !is,
     );
@@ -319,7 +317,6 @@ t.test('a listener gets a whole song when the disk is full, and no part of one i
   t.equal(await again.whole(original, target, never), undefined, 'its machine went in the middle');
   await until(
     'the half is gone',
-    SOON_MS,
     async () => kept(),
     ({ length }) => length === 0,
   );
@@ -402,7 +399,7 @@ t.test(
     await request('carla', gone.signal).next();
     gone.abort();
     const files = async (): Promise<string[]> => readdirSync(t.testdirName).filter((name) => name.includes('carla'));
-    await until('the song of a listener who disconnects is dropped', SOON_MS, files, ({ length }) => length === 0);
+    await until('the song of a listener who disconnects is dropped', files, ({ length }) => length === 0);
   },
 );
 

@@ -8,7 +8,7 @@ import { PACE_TIMES } from '../../../lib/pace.ts';
 import { Datagrams } from '../../../peer/transport/datagrams.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const RESTS_SOON = { activeForMs: 2_500 };
 /** Longer than the pause that a few failed dials leave. */
@@ -58,12 +58,12 @@ async function splitHouse(t: Test) {
     online: [members.isOnline(hall.peer.core.id), hallMembers.isOnline(attic.peer.core.id)],
     isResting: members.pace === 'resting' && hallMembers.pace === 'resting',
   });
-  const meet = () => until('they meet', SOON_MS, read, ({ online }) => !online.includes(false));
+  const meet = () => until('they meet', read, ({ online }) => !online.includes(false));
   await meet();
 
   members.wake('playing');
   Object.assign(network, { unicast: false, multicast: false });
-  await until('both rest alone', 2 * SOON_MS, read, ({ online, isResting }) => isResting && !online.includes(true));
+  await until('both rest alone', read, ({ online, isResting }) => isResting && !online.includes(true));
   Object.assign(network, { unicast: true, dials: 0 });
   return { network, members, meet };
 }

@@ -20,7 +20,7 @@ import { encodeHello, OtherVersion, PROTOCOL_VERSION } from '../../../peer/trans
 import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { expectProblem } from '../../fixtures/problems.ts';
-import { home, networkNamed, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const NETWORK = openNetwork(networkNamed('versions'));
@@ -159,7 +159,7 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   const peer = await startPeerOf(t, await home(t), { network: NETWORK.name, log: (event, facts) => event === 'version' && lines.push(facts) });
   const { identity, peer: attic } = await call(peer.port, OLD);
   await call(peer.port, NEW, 'cellar');
-  await until('both are told of', SOON_MS, async () => lines, ({ length }) => length === 2);
+  await until('both are told of', async () => lines, ({ length }) => length === 2);
   t.match(lines, [{ peer: attic, name: 'attic', address: '127.0.0.1:17784', version: OLD, own: PROTOCOL_VERSION }, { name: 'cellar', version: NEW }]);
   // a datagram of one of our network, and one of another network that says the same
   const socket = createSocket('udp4');
@@ -169,7 +169,7 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   const deliver = async (bytes: Uint8Array): Promise<void> => {
     const before = await counted();
     const send = () => new Promise((sent) => socket.send(bytes, peer.port, '127.0.0.1', sent));
-    await until('the datagram is counted', SOON_MS, () => send().then(counted), (now) => now > before);
+    await until('the datagram is counted', () => send().then(counted), (now) => now > before);
   };
   const strangers = [NETWORK, openNetwork('elsewhere')].map((network) => ({ network, id: randomId<PeerId>() }));
   for (const { network, id } of strangers) {
@@ -177,7 +177,7 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
     sealed[2] = OLD;
     for (const bytes of [sealed, sealed.subarray(0, 20)]) await deliver(bytes);
   }
-  const { value } = await until('the datagram is seen', SOON_MS, () => peer.core.status(), ({ network }) => network.otherVersions?.length === 3);
+  const { value } = await until('the datagram is seen', () => peer.core.status(), ({ network }) => network.otherVersions?.length === 3);
   t.ok(value.network.otherVersions?.some((other) => other.peer === strangers[0]?.id && other.version === OLD), 'of our network');
   t.notOk(value.network.otherVersions?.some((other) => other.peer === strangers[1]?.id), 'not of another');
   t.equal(value.network.version, PROTOCOL_VERSION);
@@ -185,5 +185,5 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   const updated = new Streams({ self: { ...selfOf('attic'), identity }, keys: ring(), handlers: new Map(), report: (error) => t.fail(String(error)) });
   t.teardown(() => updated.close());
   await updated.dial({ host: '127.0.0.1', port: peer.port }, { purpose: 'control' });
-  await until('who was updated is not among them', SOON_MS, () => peer.core.status(), ({ network }) => network.otherVersions?.every((other) => other.peer !== attic) === true);
+  await until('who was updated is not among them', () => peer.core.status(), ({ network }) => network.otherVersions?.every((other) => other.peer !== attic) === true);
 });

@@ -15,7 +15,7 @@ import { cueSheet } from '../../fixtures/music/cue.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { type Files, offered, transportTo, uploadTo, zipOf } from '../../fixtures/clients/uploading.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const suite = t;
@@ -30,11 +30,10 @@ const song = (title: string, frequency: number, album = 'Sky'): Buffer =>
 const upload = (files: Files): Promise<UploadJson> => uploadTo(url, files);
 const stored = ({ results }: UploadJson): unknown[] => results.map(({ storedAs, reason }) => storedAs ?? reason);
 const when = async ({ id }: UploadJson, isReached: (upload: UploadJson) => boolean): Promise<UploadJson> =>
-  (await until('the upload gets there', SOON_MS, () => laptop.api.get(`uploads/${id}`), isReached)).value;
+  (await until('the upload gets there', () => laptop.api.get(`uploads/${id}`), isReached)).value;
 const inboxIsListed = () =>
   until(
     'the inbox is listed',
-    SOON_MS,
     () => laptop.api.get('uploads'),
     ({ inboxes }) => inboxes.length > 0,
   );
@@ -203,7 +202,6 @@ t.test("an upload is closed to other members, and is deleted when it's abandoned
   await clock.skip(UPLOAD_IDLE_MS + 1_000);
   await until(
     'it is deleted',
-    SOON_MS,
     () => readdir(join(path, STAGING)),
     ({ length }) => length === 0,
   );

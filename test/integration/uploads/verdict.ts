@@ -9,7 +9,7 @@ import { computer } from '../../fixtures/computer.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
 import { unplug } from '../../fixtures/faults/unplug.ts';
 import { uploadTo } from '../../fixtures/clients/uploading.ts';
-import { SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('a damaged file does not count', async (t) => {
@@ -24,7 +24,7 @@ t.test('a damaged file does not count', async (t) => {
     'cover.jpg': 'picture',
   });
   const when = async (holds: (upload: UploadJson) => boolean) =>
-    (await until('there is a verdict', 2 * SOON_MS, () => nas.api.get(`uploads/${id}`), holds)).value;
+    (await until('there is a verdict', () => nas.api.get(`uploads/${id}`), holds)).value;
   t.match(await when(({ mayDelete }) => mayDelete === 'everything'), { isCopying: false });
 
   damage(join(nas.music, results[0]!.storedAs!));
@@ -39,7 +39,7 @@ t.test('a cached song does not count once the network stops keeping copies', asy
   await nas.run('folders', 'inbox', nas.music);
   const { id } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
   const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
-  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+  await until('the song is safe', report, ({ mayDelete }) => mayDelete === 'everything');
 
   await nas.api.post('network/set', { copies: 1 });
   const { mayDelete, holders } = await report();
@@ -52,7 +52,7 @@ t.test('a verified copy does not count once its computer is unplugged, even befo
   await nas.run('folders', 'inbox', nas.music);
   const { id } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
   const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
-  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+  await until('the song is safe', report, ({ mayDelete }) => mayDelete === 'everything');
 
   unplug(t);
   t.equal((await report()).mayDelete, 'nothing');
@@ -65,9 +65,9 @@ t.test('removing the music folder for uploads says that they are off, and nobody
   const { id, isRemoved } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
   t.notOk(isRemoved, 'a song that waits for the scan');
   const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
-  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+  await until('the song is safe', report, ({ mayDelete }) => mayDelete === 'everything');
 
   t.match((await nas.run('folders', 'remove', nas.music)).stdout, 'Uploads went to this folder, and are now off');
-  const { value } = await until('the song has left', SOON_MS, report, ({ albums }) => albums[0]?.id === null);
+  const { value } = await until('the song has left', report, ({ albums }) => albums[0]?.id === null);
   t.match(value, { isRemoved: true, isCopying: false, mayDelete: 'nothing' });
 });

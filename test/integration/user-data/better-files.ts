@@ -11,7 +11,7 @@ import { cueSheet } from '../../fixtures/music/cue.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };
@@ -84,7 +84,6 @@ t.test('user data follows better files that arrive before the old ones go', asyn
   await rm(mp3s, { recursive: true });
   await until(
     'the MP3s are gone',
-    SOON_MS,
     () => other.get(`songs/${heron}`),
     ({ suffix }) => suffix === 'flac',
   );
@@ -146,7 +145,7 @@ t.test('user data survives retagging the better files later, and a pin moves to 
     (await (await peers[1].core.session()).copiesApi.pins()).map(({ songId, state }) => [songId, state]);
   t.same(...(await eventually(pinsOf, [[better?.id, 'here']])));
   const library = await (await peers[0].core.session()).catalog.library();
-  await until('the replacement is recorded', SOON_MS, () => library.entry(heron as SongId)?.successor, Boolean);
+  await until('the replacement is recorded', () => library.entry(heron as SongId)?.successor, Boolean);
 
   const renamed = await writeAlbum(homes[0].data, { ...REEDS, album: 'Rushes', format: 'flac' });
   await cp(renamed, flacs, { recursive: true });

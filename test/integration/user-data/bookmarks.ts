@@ -9,7 +9,6 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { peopleInMemory } from '../../fixtures/parts/people.ts';
 import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ANNA = profileNamed('Anna');
@@ -73,7 +72,6 @@ t.test('bookmarks are as private as plays', async (t) => {
   for (const app of [apps.Anna, apps.Ben]) await app.ask('createBookmark', { id, position: 300 });
   await until(
     "Ben's bookmark is announced",
-    SOON_MS,
     async () => events(),
     (text) => /"bookmarks","profile":"ben"/.test(text),
   );

@@ -8,7 +8,8 @@ import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 import { until } from '../../lab/until.ts';
 
 const anna = profileNamed('Anna');
@@ -30,7 +31,6 @@ t.test(
       ).albums.map(({ name, songs }) => `${name} ${songs}`);
     await until(
       'both are there',
-      SOON_MS,
       () => found('bus'),
       ({ length }) => length === 2,
     );
@@ -46,7 +46,6 @@ t.test(
     );
     await until(
       'the title is right',
-      SOON_MS,
       () => found('first'),
       ([title]) => title === 'First Bus',
     );
@@ -54,7 +53,7 @@ t.test(
     t.equal((await peer.core.songs.get(frist))?.year, 2019);
 
     await peer.core.people(({ corrections }) => corrections.correct(anna, ids, { album: 'Kitchen Window' }));
-    await until('the album is right', SOON_MS, albums, (names) => names.join() === 'Kitchen Window 2');
+    await until('the album is right', albums, (names) => names.join() === 'Kitchen Window 2');
     t.equal(
       (await (await peer.core.session()).library.album(formerAlbum))?.album.name,
       'Kitchen Window',
@@ -65,12 +64,11 @@ t.test(
     await peer.core.people(({ corrections }) => corrections.correct(anna, ids, { picture }));
     const { value: cover } = await until(
       'the album has a cover',
-      SOON_MS,
       async () => (await (await peer.core.session()).library.album(formerAlbum))?.album.cover ?? null,
       (id) => id !== null,
     );
     t.same(
-      await (await peer.core.session()).sharing.pictures.cover(cover as string, AbortSignal.timeout(SOON_MS)),
+      await (await peer.core.session()).sharing.pictures.cover(cover as string, AbortSignal.timeout(PATIENCE_MS)),
       picture,
       'in several pieces, and whole',
     );
@@ -84,7 +82,7 @@ t.test(
       undone: 6,
       acknowledged: 'local only',
     });
-    await until('the tags of the files are back', SOON_MS, albums, (names) => names.join() === 'Kitchen Widnow 2');
+    await until('the tags of the files are back', albums, (names) => names.join() === 'Kitchen Widnow 2');
     t.same(await found('frist'), ['Frist Bus']);
     t.equal((await peer.core.songs.get(frist))?.year, 0, 'nothing is left of it');
 

@@ -3,7 +3,7 @@ import t from 'tap';
 import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const [A, B, C] = ['a', 'b', 'c'].map((digit) => digit.repeat(16));
 
@@ -20,7 +20,6 @@ t.test('an addition with item ids happens once', async (t) => {
     (await api.get(`playlists/${playlist}`)).items.map((item: { id: string }) => item.id);
   await until(
     'hall has the playlist',
-    SOON_MS,
     () => hall.api.get('playlists'),
     (all) => all.length === 1,
   );
@@ -29,7 +28,6 @@ t.test('an addition with item ids happens once', async (t) => {
   await add(hall, [B]);
   await until(
     'attic has caught up',
-    SOON_MS,
     () => itemsOn(attic),
     (all) => all.includes(B!),
   );

@@ -7,7 +7,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('marks are listed under the current id after files are retagged and renamed', async (t) => {
@@ -21,7 +21,6 @@ t.test('marks are listed under the current id after files are retagged and renam
   const idsOf = async (album: string) => {
     const { value: song } = await until(
       `${album} is scanned`,
-      SOON_MS,
       async () => (await songsOf(peer))[0],
       (one) => one?.album === album,
     );

@@ -5,7 +5,7 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
-import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function laptopWith(t: Test, titles: readonly string[]): Promise<Computer> {
@@ -36,7 +36,6 @@ t.test('damaged copies are replaced before it is safe to leave, and every song c
   await copies.setLeaving(true);
   const { value: found } = await until(
     'the damage is found',
-    SOON_MS,
     () => copies.leaving(),
     ({ total, verification }) => total === 3 && verification?.verified === 2,
   );

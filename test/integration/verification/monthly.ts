@@ -10,7 +10,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const stateOf = async ({ peer }: Computer): Promise<VerificationJson> =>
@@ -50,12 +50,7 @@ t.test('the check continues where it was, finds a damaged copy, and status remem
     if ((await stateOf(second)).state !== 'running') await clock.skip(DELAY_MS);
     return stateOf(second);
   };
-  const { value } = await until(
-    'the check has finished',
-    SOON_MS,
-    skipAndRead,
-    ({ verifiedAtMs }) => verifiedAtMs !== null,
-  );
+  const { value } = await until('the check has finished', skipAndRead, ({ verifiedAtMs }) => verifiedAtMs !== null);
   t.strictSame(value.damagedSongs, [], 'Hail was verified before the restart');
   t.equal(second.events.filter(({ event }) => event === 'damaged').length, 1, 'the damaged copy was found');
   damage(hail);

@@ -7,7 +7,7 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
-import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, original, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function verify(on: Computer, ...words: string[]): Promise<VerifyJson & { readonly code: number | null }> {
@@ -100,7 +100,6 @@ t.test('verify refuses wrong usage and a second run, and can be cancelled', asyn
   await verification.verify();
   await until(
     'the copy has been read',
-    SOON_MS,
     () => verification.latest?.bytes ?? 0,
     (bytes) => bytes > 0,
   );

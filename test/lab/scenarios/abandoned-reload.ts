@@ -10,7 +10,7 @@ import { EIGHTH, releasedMissing, releasedProgramWithWebApp } from '../../fixtur
 import { launchOptions } from '../browser.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { PATIENCE_MS } from '../patience.ts';
 import { programMissing, startPeer } from '../peers.ts';
 import { PHONE, urlOf } from '../phone-abroad.ts';
 import { until } from '../until.ts';
@@ -27,13 +27,11 @@ const missing = skip || programMissing() || releasedMissing() || (!browser && 'C
 const becomes = (page: Page, script: string, value: unknown): Promise<unknown> =>
   until(
     `${script} is ${value}`,
-    PATIENCE_MS,
     () => page.evaluate(script).catch(() => undefined),
     (now) => now === value,
   );
 
-t.setTimeout(TEST_MS);
-t.test('a reload that is given up leaves the offline app', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('a reload that is given up leaves the offline app', { skip: missing }, async (t) => {
   const lab = await Lab.create({ name: 'abandoned-reload', hosts: 2 });
   t.teardown(() => lab.close());
   const [study, phone] = lab.hosts as [Host, Host];

@@ -8,7 +8,6 @@ import { Api, Refusal } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -21,8 +20,7 @@ interface User {
 const HOSTS = effort({ short: 3, long: 10 });
 const PASSWORD = 'seven red boats';
 
-t.setTimeout(TEST_MS);
-t.test('people of a closed house', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('people of a closed house', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'accounts', hosts: HOSTS });
   t.teardown(() => lab.close());
   const peers = await Promise.all(
@@ -43,7 +41,6 @@ t.test('people of a closed house', { skip: skip || programMissing(), timeout: TE
         .then((users) => users.map(({ id, name, rank }) => `${name} ${rank} ${id}`).join(), String);
     const { value } = await until(
       `all show the same ${count} people`,
-      PATIENCE_MS,
       () => Promise.all(machines.map(look)),
       ([one = '', ...more]) => one.split(',').length === count && more.every((other) => other === one),
     );
@@ -86,7 +83,6 @@ t.test('people of a closed house', { skip: skip || programMissing(), timeout: TE
   };
   await until(
     'all know the password of an app',
-    PATIENCE_MS,
     () => Promise.all(others.map((api) => ping(api, appPassword).catch(String))),
     (answers) => answers.every((answer) => answer === 'ok'),
   );

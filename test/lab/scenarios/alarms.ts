@@ -3,15 +3,13 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
 import { describe } from '../coded-album.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing } from '../peers.ts';
 import { rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
 import { until } from '../until.ts';
 
-t.setTimeout(TEST_MS);
 const missing = skip || programMissing() || rendererMissing('gmediarender');
-t.test('an alarm rings once', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('an alarm rings once', { skip: missing }, async (t) => {
   const house = await SpeakerHouse.open({
     name: 'alarms',
     kinds: ['gmediarender'],
@@ -52,7 +50,6 @@ t.test('an alarm rings once', { skip: missing, timeout: TEST_MS }, async (t) => 
     await renderer.silence();
     await until(
       'the volume is restored',
-      PATIENCE_MS,
       () => renderer.volume(),
       (volume) => volume === 70,
     );

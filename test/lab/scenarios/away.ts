@@ -9,7 +9,6 @@ import { curl } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -37,20 +36,17 @@ const addPlaylist = async ({ host }: Peer, name: string) =>
 const becomes = (peer: Peer, where: 'away' | 'home') =>
   until(
     `${peer.name} is ${where}`,
-    PATIENCE_MS,
     async () => (await status(peer)).network,
     ({ away, lans = [] }) => lans.length > 0 && away === (where === 'away'),
   );
 const syncs = (peer: Peer, name: string) =>
   until(
     `${peer.name} has ${name}`,
-    PATIENCE_MS,
     () => playlistsOf(peer),
     (names) => names.includes(name),
   );
 
-t.setTimeout(TEST_MS);
-t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('an open network stays at home', { skip: missing }, async (t) => {
   const lab = await Lab.create({ name: 'away', hosts: 6 });
   t.teardown(() => lab.close());
   const [desktopHost, laptopHost, homeRouter, otherRouter, otherHost, newRouter] = lab.hosts as [
@@ -74,7 +70,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
   const [desktop, first] = await Promise.all([start(desktopHost, 'desktop'), start(laptopHost, 'anas-laptop')]);
   let laptop = first;
   await goTo(laptopHost, 'home', '192.168.1.20');
-  await meet([desktop, laptop], PATIENCE_MS);
+  await meet([desktop, laptop]);
   await addPlaylist(desktop, SECRET);
   await syncs(laptop, SECRET);
   const { appPassword } = (await status(laptop)).network;
@@ -133,7 +129,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
   await t.test('a restart in the café changes nothing, and doctor explains', async (t) => {
     await laptop.process.kill('SIGTERM');
     laptop = await start(laptopHost, 'anas-laptop');
-    t.match(await laptop.process.event('exposure', PATIENCE_MS), { away: true });
+    t.match(await laptop.process.event('exposure'), { away: true });
     const { code, stdout } = await command(laptop, ['doctor']);
     t.equal(code, 27, stdout);
     t.match(stdout, 'house trust');
@@ -149,7 +145,6 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     const hasName = (peer: Peer, name: string) =>
       until(
         `${peer.name} is ${name}`,
-        PATIENCE_MS,
         () => status(peer),
         ({ gatewayName }) => gatewayName === name,
       );
@@ -159,7 +154,6 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     await lab.cable(laptopHost, 'down');
     await until(
       'the laptop is offline',
-      PATIENCE_MS,
       () => status(laptop),
       ({ network }) => network.lans?.length === 0,
     );
@@ -169,7 +163,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     t.ok((await status(laptop)).network.away, "and doesn't take the friend's word for the LAN");
 
     t.equal((await command(laptop, ['house', 'trust'])).code, 0);
-    await friend.process.event('apart', PATIENCE_MS);
+    await friend.process.event('apart');
     await hasName(laptop, 'spotify-peer-2.local');
     await sleep(VISIT_MS);
     for (const peer of [friend, laptop]) {
@@ -183,9 +177,9 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     const events = otherHost.spawn('curl', ['--silent', '--no-buffer', 'http://10.7.0.20:7700/api/events'], {
       name: 'events',
     });
-    await events.line((line) => line.startsWith('retry:'), { what: 'event stream', timeoutMs: PATIENCE_MS });
+    await events.line((line) => line.startsWith('retry:'), { what: 'event stream' });
     t.equal((await command(laptop, ['house', 'untrust'])).code, 0);
-    await until('untrust ends running responses', PATIENCE_MS, () => events.ended, Boolean);
+    await until('untrust ends running responses', () => events.ended, Boolean);
     t.equal((await curl(otherHost, 'http://10.7.0.20:7700/api/playlists')).status, 403);
     await friend.process.kill('SIGKILL');
   });
@@ -202,9 +196,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     );
     t.equal((await curl(homeRouter, 'http://192.168.1.21:7700/api/playlists')).status, 200);
     const names = () => Promise.all([desktop, laptop].map(async (peer) => (await status(peer)).gatewayName));
-    await until('the usual name works', PATIENCE_MS, names, (all) =>
-      all.every((name) => name === 'spotify-peer.local'),
-    );
+    await until('the usual name works', names, (all) => all.every((name) => name === 'spotify-peer.local'));
   });
 
   await t.test('clients beyond the subnet', async (t) => {

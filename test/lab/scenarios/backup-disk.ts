@@ -7,16 +7,14 @@ import { ALBUMS, fill, onDisk } from '../../fixtures/backups/backup-disks.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 const USB = '/run/usb';
 
-t.setTimeout(TEST_MS);
 t.test(
   'a backup disk works at once when it returns, and a blank one can replace it',
-  { skip: skip || programMissing(), timeout: TEST_MS },
+  { skip: skip || programMissing() },
   async (t) => {
     const lab = await Lab.create({ name: 'backup-disk', hosts: 1 });
     t.teardown(() => lab.close());
@@ -25,12 +23,11 @@ t.test(
     await shell(`mkdir ${USB} /run/disk && mount -t tmpfs tmpfs /run/disk && mount --bind /run/disk ${USB}`);
     const [deleted] = generate([host], { each: 3, soundBytes: 100_000 });
     const peer = await startPeer(host, { folders: [musicFolder(host)] });
-    await agree([peer], 3, PATIENCE_MS);
+    await agree([peer], 3);
     const run = (...args: string[]) => command(peer, args);
     const shows = (name: string, text: RegExp) =>
       until(
         `${name} shows ${text}`,
-        PATIENCE_MS,
         () => run(name),
         ({ stdout }) => text.test(String(stdout)),
       );
@@ -45,7 +42,6 @@ t.test(
     rmSync(join(musicFolder(host), deleted!.name));
     await until(
       'the song is in the trash',
-      PATIENCE_MS,
       () => status(peer),
       ({ trash }) => trash?.songs === 1,
     );

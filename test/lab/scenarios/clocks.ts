@@ -8,7 +8,6 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest } from '../views.ts';
@@ -22,8 +21,7 @@ const DAY_MS = 86_400_000;
 /** A clock is set and read in less. */
 const SLACK_MS = 60_000;
 
-t.setTimeout(TEST_MS);
-t.test('three hosts whose clocks are a day apart', { skip: skip || programMissing() || clocksMissing(), timeout: TEST_MS }, async (t) => {
+t.test('three hosts whose clocks are a day apart', { skip: skip || programMissing() || clocksMissing() }, async (t) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'clocks', hosts: 3 });
   t.teardown(() => lab.close());
@@ -32,13 +30,13 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
   const [here, ahead, behind] = apis;
   const start = (host: Host, offset: string): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)], env: withClock(host, offset) });
   const peers = await Promise.all(lab.hosts.map((host, i) => start(host, OFFSETS[i] as string)));
-  t.comment(`met after ${await meet(peers, PATIENCE_MS)} ms`);
-  const songs = (await agree(peers, 6, PATIENCE_MS)).songs.map(({ id }) => id);
+  t.comment(`met after ${await meet(peers)} ms`);
+  const songs = (await agree(peers, 6)).songs.map(({ id }) => id);
   const [song] = songs as [string];
   const star = (api: Api, starred: boolean, profile = 'ana'): Promise<unknown> => api.post('/api/stars', { profile, songs: [song], starred });
   const shows = async (api: Api, profile = 'ana'): Promise<boolean> => (await api.stars(profile)).includes(song);
   const seen = (api: Api, starred: boolean, profile = 'ana'): Promise<unknown> =>
-    until(`${api.host.name} sees it ${starred ? 'starred' : 'not starred'}`, PATIENCE_MS, () => shows(api, profile), (is) => is === starred);
+    until(`${api.host.name} sees it ${starred ? 'starred' : 'not starred'}`, () => shows(api, profile), (is) => is === starred);
 
   await t.test('really are', async (t) => {
     const { createdAtMs: atHere } = await created(here);
@@ -54,7 +52,7 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
     return api.playlist(id);
   }
 
-  await t.test('the last word counts, whatever the clock of who said it', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('the last word counts, whatever the clock of who said it', async (t: Test) => {
     await star(ahead, true);
     await seen(behind, true);
     await star(behind, false);
@@ -68,13 +66,13 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
     t.pass('and the other way round');
   });
 
-  await t.test('clocks jump while peers run and people write: nobody is missed, and nothing is lost', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('clocks jump while peers run and people write: nobody is missed, and nothing is lost', async (t: Test) => {
     // On a fast computer the first election may still be to come, and it is not what this test looks for.
     const isSettled = ({ leases, gatewayName }: StatusJson): boolean => gatewayName !== null && Object.values(leases).every((lease) => lease !== null);
-    for (const api of apis) await until(`${api.host.name} knows who holds each role`, PATIENCE_MS, () => api.status(), isSettled);
+    for (const api of apis) await until(`${api.host.name} knows who holds each role`, () => api.status(), isSettled);
     const linesBefore = peers.map(({ process }) => process.lines().length);
     const { id } = await here.post<{ id: string }>('/api/playlists', { profile: 'ana', name: 'Jumps' });
-    for (const api of apis) await until(`${api.host.name} has the playlist`, PATIENCE_MS, () => api.playlists(), (lists) => lists.some((list) => list.id === id));
+    for (const api of apis) await until(`${api.host.name} has the playlist`, () => api.playlists(), (lists) => lists.some((list) => list.id === id));
     const order: string[] = [];
     for (let jump = 0; jump < JUMPS; jump++) {
       const host = oneOf(random, lab.hosts);
@@ -84,11 +82,11 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
       order.push(items[0]);
       for (const api of apis) {
         const items = async (): Promise<string> => (await api.playlist(id)).items.map((item) => item.id).join();
-        await until(`${api.host.name} shows item ${jump}`, PATIENCE_MS, items, (shown) => shown === order.join());
+        await until(`${api.host.name} shows item ${jump}`, items, (shown) => shown === order.join());
       }
     }
     t.pass(`after each of ${JUMPS} jumps everybody shows the items in the order in which they were added`);
-    await sameDigest(apis, PATIENCE_MS);
+    await sameDigest(apis);
     const log = (await here.log()).filter(({ kind, playlist }) => kind === 'item' && playlist === id).map(({ item }) => item);
     t.same(log, order, 'the log has them in that order too');
     const linesOf = ({ name, process }: Peer, i: number): string[] => process.lines().slice(linesBefore[i]).map((line) => `${name}: ${line}`);
@@ -97,7 +95,7 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
     await claimSameView(t, apis, ['ana']);
   });
 
-  await t.test('a peer that starts a day later or earlier than it stopped says the last word all the same', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('a peer that starts a day later or earlier than it stopped says the last word all the same', async (t: Test) => {
     setClock(lab.host(1), '+1d');
     await star(here, true, 'ben');
     await Promise.all([seen(ahead, true, 'ben'), seen(behind, true, 'ben')]);
@@ -105,8 +103,8 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
     peers[0] = await start(lab.host(1), '-1d');
     await star(here, false, 'ben');
     await Promise.all([seen(ahead, false, 'ben'), seen(behind, false, 'ben')]);
-    await meet(peers, PATIENCE_MS);
-    await sameDigest(apis, PATIENCE_MS);
+    await meet(peers);
+    await sameDigest(apis);
     const view = await claimSameView(t, apis, ['ana', 'ben']);
     t.same(view.stars['ben'], []);
   });

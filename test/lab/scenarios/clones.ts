@@ -9,7 +9,6 @@ import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest } from '../views.ts';
@@ -30,8 +29,7 @@ const star = (api: Api, song: string, starred: boolean): Promise<unknown> => api
 const events = (peer: Peer, name: string): readonly { readonly [fact: string]: unknown }[] =>
   peer.process.lines().filter((line) => line.startsWith(`{"event":"${name}"`)).map((line) => JSON.parse(line) as { readonly [fact: string]: unknown });
 
-t.setTimeout(TEST_MS);
-t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a data folder is copied', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'clones', hosts: 3 });
   t.teardown(() => lab.close());
   const [h1, h2, h3] = lab.hosts as [Host, Host, Host];
@@ -40,14 +38,14 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
   const [a1, a2] = [await Api.open(h1), await Api.open(h2)];
   let first = await start(h1);
   const second = await start(h2);
-  await meet([first, second], PATIENCE_MS);
+  await meet([first, second]);
   // those of the second host last: they stay where they are
   const isSeconds = ({ providers }: Song): number => Number(providers.includes(second.id));
-  const found = (await agree([first, second], 4, PATIENCE_MS)).songs.sort((a, b) => isSeconds(a) - isSeconds(b));
+  const found = (await agree([first, second], 4)).songs.sort((a, b) => isSeconds(a) - isSeconds(b));
   const songs = found.map(({ id }) => id) as [string, string, string, string];
   const names = (view: { readonly playlists: readonly { readonly name: string }[] }): string[] => view.playlists.map(({ name }) => name).sort();
 
-  await t.test('and put back after more was written', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('and put back after more was written', async (t: Test) => {
     const doomed = await create(a1, 'Doomed', songs);
     const kept = await create(a1, 'Kept', songs);
     await star(a1, songs[0], true);
@@ -55,13 +53,13 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
     copyData(dataOf(h1), backup);
 
     first = await start(h1);
-    await meet([first, second], PATIENCE_MS);
+    await meet([first, second]);
     await a1.post(`/api/playlists/${doomed.id}/delete`, {});
     await a1.post(`/api/playlists/${kept.id}/remove`, { items: [kept.items[1]] });
     await create(a1, 'Later', [songs[2]]);
     await star(a1, songs[0], false);
     await star(a1, songs[3], true);
-    await sameDigest([a1, a2], PATIENCE_MS);
+    await sameDigest([a1, a2]);
     const before = await claimSameView(t, [a1, a2], ['ana']);
     t.same(names(before), ['Kept', 'Later']);
     const lamport = (await a1.status()).replication.lamport;
@@ -72,8 +70,8 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
     first = await start(h1);
     // a person does not wait: this comes from the old state, before anybody was heard
     await star(a1, songs[1], true);
-    await meet([first, second], PATIENCE_MS);
-    t.comment(`one digest ${await sameDigest([a1, a2], PATIENCE_MS)} ms after they met`);
+    await meet([first, second]);
+    t.comment(`one digest ${await sameDigest([a1, a2])} ms after they met`);
     const after = await claimSameView(t, [a1, a2], ['ana']);
     t.same(after.playlists, before.playlists, 'nothing deleted has returned, and nothing is lost');
     t.same([...(after.stars['ana'] ?? [])].sort(), [songs[1], songs[3]].sort(), 'the stars are those of before, and the new one');
@@ -81,13 +79,13 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
     t.equal(new Set(log.map(({ origin, epoch, seq }) => `${origin} ${epoch} ${seq}`)).size, log.length, 'no event has the name of another');
     const latest = log.filter(({ key }) => key === `star/ana/song/${songs[1]}`).at(-1);
     t.ok((latest?.lamport ?? 0) > lamport, `what was written then is later than all before: ${latest?.lamport}, after ${lamport}`);
-    const { operations } = await first.process.event('returned', PATIENCE_MS);
+    const { operations } = await first.process.event('returned');
     t.ok(Number(operations) >= 5, `the peer says that ${operations} changes came back`);
     t.same(events(second, 'returned'), [], 'and the other one does not');
     t.same(events(first, 'cloned'), [], 'a restored folder is no clone');
   });
 
-  await t.test('and started beside its original', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('and started beside its original', async (t: Test) => {
     await first.process.kill('SIGTERM');
     copyData(dataOf(h1), dataOf(h3));
     const a3 = await Api.open(h3);
@@ -107,13 +105,13 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
       star(a3, songs[3], false),
     ]);
     const ids = async (): Promise<string[]> => (await Promise.all([a1, a3].map((api) => api.status()))).map(({ peer }) => peer.id);
-    const { value, ms } = await until('one of the two takes a new identity', PATIENCE_MS, ids, ([one, other]) => one !== other);
+    const { value, ms } = await until('one of the two takes a new identity', ids, ([one, other]) => one !== other);
     t.ok(value.includes(identity), `${ms} ms after both were used, and one keeps the old one`);
     const alive = async (api: Api): Promise<number> => (await api.status()).members.filter(({ state }) => state === 'alive').length;
-    await until('they all meet', PATIENCE_MS, () => Promise.all([a1, a2, a3].map(alive)), (counts) => counts.every((count) => count === 2));
+    await until('they all meet', () => Promise.all([a1, a2, a3].map(alive)), (counts) => counts.every((count) => count === 2));
     await star(a1, songs[3], true);
     await star(a3, songs[1], false);
-    t.comment(`one digest after ${await sameDigest([a1, a2, a3], PATIENCE_MS)} ms`);
+    t.comment(`one digest after ${await sameDigest([a1, a2, a3])} ms`);
     const view = await claimSameView(t, [a1, a2, a3], ['ana']);
     t.same(names(view), ['Copy', 'Kept', 'Later', 'Original'], 'what both wrote is there, and what was deleted is not');
     const both = view.playlists.filter(({ id }) => id === done[0] || id === done[1]);
@@ -126,7 +124,7 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
       // the copy has none of the music
       const holders = (song: string): Promise<number> => a2.get<Song>(`/api/songs/${song}`).then(({ providers }) => providers.length, () => 0);
       const each = (): Promise<number[]> => Promise.all(songs.map(holders));
-      const { ms } = await until('each song has the one holder that has it', PATIENCE_MS, each, (counts) => counts.every((count) => count === 1));
+      const { ms } = await until('each song has the one holder that has it', each, (counts) => counts.every((count) => count === 1));
       t.pass(`the copy of a data folder is no copy of the music, and ${ms} ms later that is known`);
       t.same(events(second, 'member').slice(membersBefore).filter(({ state }) => state === 'dead'), [], 'and meanwhile nobody took a machine that lives for dead');
     }

@@ -9,7 +9,6 @@ import { readCapture } from '../../../bin/monitor/captured.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, wav } from '../music.ts';
 import { agree, meet, playAll } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -20,8 +19,7 @@ const HEARD = 10;
 /** Long enough for a replayed beat to be believed, and for everything that follows from it. */
 const AFTERMATH_MS = 3_000;
 
-t.setTimeout(TEST_MS);
-t.test('a closed network of two, a wrong key and an open peer', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a closed network of two, a wrong key and an open peer', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'closed', hosts: 5 });
   t.teardown(() => lab.close());
   const [h1, h2, wrong, open, outsider] = lab.hosts as [Host, Host, Host, Host, Host];
@@ -48,9 +46,9 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
   ]);
 
   await t.test('is whole in itself', async (t) => {
-    await meet(insiders, PATIENCE_MS);
-    const { songs } = await agree(insiders, 4, PATIENCE_MS);
-    const played = await playAll(insiders, songs, originals, PATIENCE_MS);
+    await meet(insiders);
+    const { songs } = await agree(insiders, 4);
+    const played = await playAll(insiders, songs, originals);
     t.same(played.flatMap(({ failure }) => failure ?? []), [], 'its songs play');
     t.equal(played.length, 4);
     t.same(songs.map(({ title }) => title).sort(), titles.filter((title) => /h[12]$/.test(title)).sort(), 'and nobody else\'s are there');
@@ -59,11 +57,11 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
 
   await t.test('is seen by nobody else and sees nobody else', async (t) => {
     for (const peer of outside) {
-      const { value } = await until(`${peer.name} has heard them, and called them in vain`, PATIENCE_MS, () => status(peer), ({ network: { dropped } }) =>
+      const { value } = await until(`${peer.name} has heard them, and called them in vain`, () => status(peer), ({ network: { dropped } }) =>
         (dropped?.['foreign'] ?? 0) >= HEARD && (dropped?.['handshakesFailed'] ?? 0) > 0,
       );
       t.same(value.members, [], `${peer.name} sees nobody, though it was told where to look`);
-      const { songs } = await agree([peer], 2, PATIENCE_MS);
+      const { songs } = await agree([peer], 2);
       t.same(songs.map(({ title }) => title).sort(), titles.filter((title) => title.endsWith(peer.name)).sort(), `${peer.name} finds its own songs only`);
     }
     for (const peer of insiders) {
@@ -86,11 +84,11 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
     const file = join(musicFolder(h2), 'passing.wav');
     writeFileSync(file, wav(track, 'passing', SOUND_BYTES));
     const found = async (): Promise<number> => (await search(first, [track.title])).length;
-    t.comment(`it came after ${(await until('a new file of h2 shows on h1', PATIENCE_MS, found, (count) => count === 1)).ms} ms`);
+    t.comment(`it came after ${(await until('a new file of h2 shows on h1', found, (count) => count === 1)).ms} ms`);
     rmSync(file);
-    t.comment(`it went after ${(await until('a deleted file of h2 is gone from h1', PATIENCE_MS, found, (count) => count === 0)).ms} ms`);
+    t.comment(`it went after ${(await until('a deleted file of h2 is gone from h1', found, (count) => count === 0)).ms} ms`);
     const digests = (): Promise<string[]> => Promise.all([first, second].map(async (peer) => (await status(peer)).replication.digest));
-    await t.resolves(until('one digest', PATIENCE_MS, digests, ([one, other]) => one === other), 'both have the same state');
+    await t.resolves(until('one digest', digests, ([one, other]) => one === other), 'both have the same state');
   });
 
   await t.test('shows no title to who records the traffic', { skip: Lab.rawFrames() }, async (t) => {
@@ -114,7 +112,7 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
       const alive = members.filter(({ state }) => state === 'alive').map(({ id }) => id);
       return { alive, digest: replication.digest, lamport: replication.lamport, songs: catalog.songs };
     };
-    await until('alone, it takes all roles', PATIENCE_MS, () => status(restarted), ({ leases, catalog }) => !catalog.scanning && Object.values(leases).every((lease) => lease !== null));
+    await until('alone, it takes all roles', () => status(restarted), ({ leases, catalog }) => !catalog.scanning && Object.values(leases).every((lease) => lease !== null));
     await sleep(AFTERMATH_MS); // for what the roles write when they start
     const before = await view();
     t.strictSame(before['alive'], [], 'it is alone');

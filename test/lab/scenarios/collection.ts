@@ -5,14 +5,12 @@ import t from 'tap';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
-import { TEST_MS } from '../patience.ts';
 import { programMissing } from '../peers.ts';
 
 /** Some files share their audio, and with fewer hosts none would lack it. */
 const HOSTS = 5;
 
-t.setTimeout(TEST_MS);
-t.test(`${HOSTS} hosts, each with a part of the collection, become one library`, { skip: skip || programMissing() || collectionMissing(), timeout: TEST_MS }, async (t) => {
+t.test(`${HOSTS} hosts, each with a part of the collection, become one library`, { skip: skip || programMissing() || collectionMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'collection', hosts: HOSTS });
   t.teardown(() => lab.close());
   const originals = deal(lab.hosts);

@@ -9,7 +9,6 @@ import { Api } from '../api.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { departuresSeenBy, type Peer, programMissing, startPeer } from '../peers.ts';
 import { skip } from '../world.ts';
 import { until } from '../until.ts';
@@ -32,21 +31,20 @@ const viewOf = ({ coordinator, roles }: StatusJson): View | string => {
   return vacant.length > 0 ? `nobody holds ${vacant.join(', ')}` : { coordinator: coordinator.id, term: coordinator.term, roles: roles as View['roles'] };
 };
 
-t.setTimeout(TEST_MS);
-t.test('five hosts whose coordinator and holders are lost', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
+t.test('five hosts whose coordinator and holders are lost', { skip: skip || programMissing() }, async (t: Test) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'coordination', hosts: 5 });
   t.teardown(() => lab.close());
   const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [] });
   const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
   const peers = await Promise.all(lab.hosts.map(start));
-  await meet(peers, PATIENCE_MS);
+  await meet(peers);
 
   /** Looks until all of these say the same, and name nobody else. @returns milliseconds */
   const agree = async (living: readonly Api[], what: string): Promise<{ readonly view: View; readonly ms: number }> => {
     const ids = living.map((api) => (peers[api.host.number - 1] as Peer).id);
     const look = (): Promise<(View | string)[]> => Promise.all(living.map(async (api) => viewOf(await api.status())));
-    const { value, ms } = await until(`${what}: all agree`, PATIENCE_MS, look, ([first, ...others]) =>
+    const { value, ms } = await until(`${what}: all agree`, look, ([first, ...others]) =>
       typeof first === 'object' &&
       others.every((view) => JSON.stringify(view) === JSON.stringify(first)) &&
       [first.coordinator, ...Object.values(first.roles)].every((id) => ids.includes(id)),
@@ -68,10 +66,10 @@ t.test('five hosts whose coordinator and holders are lost', { skip: skip || prog
     const agreed = await agree(living, about);
     await lost;
     const unhealthy = async (): Promise<RoleJson[]> => (await Promise.all(living.map((api) => api.get<RoleJson[]>('/api/roles')))).flat().filter(({ healthy }) => !healthy);
-    await t.resolves(until('every role answers', PATIENCE_MS, unhealthy, ({ length }) => length === 0), `${about}: every role answers, from everywhere`);
+    await t.resolves(until('every role answers', unhealthy, ({ length }) => length === 0), `${about}: every role answers, from everywhere`);
     if (way === 'kill -9') {
       const survivors = peers.filter((other) => other !== peer);
-      await meet(survivors, PATIENCE_MS);
+      await meet(survivors);
       killsNoticedBy.push(...survivors.map((other) => departuresSeenBy(other, peer).at(-1)));
     }
 
@@ -80,7 +78,7 @@ t.test('five hosts whose coordinator and holders are lost', { skip: skip || prog
     if (way === 'kill -9') peers[victim.number - 1] = await start(victim);
     const back = await agree(apis, `${about}, back again`);
     // The next fault must not begin while a host still suspects another because of this one.
-    await meet(peers, PATIENCE_MS);
+    await meet(peers);
     t.ok(back.view.term >= view.term, `${about}: terms grow`);
     if (way !== 'cable') t.equal(back.view.coordinator, agreed.view.coordinator, `${about}: who returns accepts the living coordinator`);
     view = back.view;

@@ -11,7 +11,6 @@ import { Api } from '../api.ts';
 import { effort, isLong, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, play, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -53,8 +52,7 @@ async function record(hosts: readonly Host[]): Promise<Original[]> {
   );
 }
 
-t.setTimeout(TEST_MS);
-t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
+t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMissing() }, async (t: Test) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'copies', hosts: HOSTS });
   t.teardown(() => lab.close());
@@ -62,7 +60,7 @@ t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMi
   const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })));
   let living = peers.map((peer, i) => ({ peer, api: apis[i] as Api }));
-  const { value: songs } = await until('everybody knows all songs', PATIENCE_MS, () => Promise.all(apis.map((api) => api.catalog())), (all) => all.every(({ length }) => length === originals.length));
+  const { value: songs } = await until('everybody knows all songs', () => Promise.all(apis.map((api) => api.catalog())), (all) => all.every(({ length }) => length === originals.length));
   const ids = new Map((songs[0] ?? []).map(({ title, id }) => [title, id]));
 
   /** How many songs each of the living sees on so few of the living, and what it says itself where it says something. */
@@ -76,11 +74,11 @@ t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMi
       }),
     );
   const safe = async (claim: string): Promise<void> => {
-    const { ms, value } = await until(claim, PATIENCE_MS, unsafe, (views) => views.every(({ lacking }) => lacking === 0));
+    const { ms, value } = await until(claim, unsafe, (views) => views.every(({ lacking }) => lacking === 0));
     t.pass(`${claim}, after ${ms} ms`);
     // what peers say of copies follows what they know by a moment
     const saysAll = (says: unknown): boolean => says === null || Object.entries((says as { songs: Readonly<Record<string, number>> }).songs).every(([machines, count]) => Number(machines) >= COPIES || count === 0);
-    const { value: said } = await until('and each says so', PATIENCE_MS, unsafe, (views) => views.every(({ says }) => saysAll(says)));
+    const { value: said } = await until('and each says so', unsafe, (views) => views.every(({ says }) => saysAll(says)));
     t.comment(JSON.stringify(said[0]?.says ?? value[0]));
   };
 

@@ -9,7 +9,6 @@ import { type Host, Lab } from '../lab.ts';
 import { makeLiar } from '../liar.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -34,8 +33,7 @@ function alter(path: string, from = 0): void {
 const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
 
-t.setTimeout(TEST_MS);
-t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
+t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: skip || programMissing() }, async (t: Test) => {
   const lab = await Lab.create({ name: 'damage', hosts: 4 });
   t.teardown(() => lab.close());
   const [honest, rotten, listener, liar] = lab.hosts as [Host, Host, Host, Host];
@@ -63,10 +61,9 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
   ]);
   const [, rottenApi, listenerApi] = apis as [Api, Api, Api, Api];
   const [honestPeer, rottenPeer, listenerPeer, liarPeer] = peers as [Peer, Peer, Peer, Peer];
-  await meet(peers, PATIENCE_MS);
+  await meet(peers);
   const { value: catalogs } = await until(
     'everybody knows all songs, and both holders of those that have two',
-    PATIENCE_MS,
     () => Promise.all(apis.map((api) => api.catalog())),
     (all) => all.every((catalog) => catalog.length === songs.size && catalog.every(({ title, providers }) => providers.length === (title.endsWith('elsewhere') || title.includes('elsewhere ') ? 2 : 1))),
   );
@@ -86,7 +83,7 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
   const found = async (title: string) => (await listenerApi.catalog()).find(({ id }) => id === ids.get(title));
   const holders = async (title: string): Promise<readonly string[]> => (await found(title))?.providers ?? [];
 
-  await t.test('a file that was altered after the scan, with its old size and time, is not played', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('a file that was altered after the scan, with its old size and time, is not played', async (t: Test) => {
     for (const title of ['altered, and elsewhere', 'altered']) alter(join(musicFolder(rotten), `${title}.wav`));
     t.equal(await play(rottenApi, 'altered, and elsewhere'), 'exact', 'where it lies, the song comes from somebody else');
     t.equal(await play(listenerApi, 'altered, and elsewhere'), 'exact');
@@ -94,16 +91,16 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
       const ended = await play(api, 'altered');
       t.ok(['cut', 'refused'].includes(ended), `nobody else has it: ${ended} on ${api.host.name}`);
     }
-    await rottenPeer.process.event('file-changed', PATIENCE_MS);
+    await rottenPeer.process.event('file-changed');
     t.pass('its peer says so');
     // of the one that it has heard from elsewhere it may have a copy by now
-    await until('nobody counts on the file any more', PATIENCE_MS, () => status(listenerPeer), ({ copies }) => copies?.missing === 1);
+    await until('nobody counts on the file any more', () => status(listenerPeer), ({ copies }) => copies?.missing === 1);
     t.ok(await found('altered'), 'its song stays in the library');
   });
 
-  await t.test('a cached song that rots on the disk is not played, and not given on', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('a cached song that rots on the disk is not played, and not given on', async (t: Test) => {
     t.equal(await play(listenerApi, 'cached'), 'exact');
-    const kept = () => until('it is kept, all of it', PATIENCE_MS, () => holders('cached'), (peersOf) => peersOf.includes(listenerPeer.id));
+    const kept = () => until('it is kept, all of it', () => holders('cached'), (peersOf) => peersOf.includes(listenerPeer.id));
     await kept();
     const rot = (): number => {
       const large = filesIn(join(dataOf(listener), 'cache')).filter((path) => path.endsWith('.chunks') && statSync(path).size > SOUND_BYTES / 2);
@@ -113,7 +110,7 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
     };
     t.ok(rot() > 0);
     t.equal(await play(listenerApi, 'cached'), 'exact', 'where it rots');
-    await listenerPeer.process.event('damaged', PATIENCE_MS);
+    await listenerPeer.process.event('damaged');
     t.pass('its peer says so');
     await kept();
     rot();
@@ -123,14 +120,14 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
     rot();
     await (peers[0] as Peer).process.kill('SIGKILL');
     const ending = Promise.all([play(listenerApi, 'cached'), play(apis[3] as Api, 'cached')]);
-    await listenerPeer.process.line((line) => line.includes(honestPeer.id) && line.includes('"dead"'), { what: 'death of the honest one', timeoutMs: PATIENCE_MS });
+    await listenerPeer.process.line((line) => line.includes(honestPeer.id) && line.includes('"dead"'), { what: 'death of the honest one' });
     peers[0] = await start(honest);
     const alone = await ending;
     t.notOk(alone.includes('WRONG'), `with nobody else to ask for a moment: ${alone}`);
-    await meet(peers, PATIENCE_MS);
+    await meet(peers);
   });
 
-  await t.test('a peer that lies in every chunk is put aside, and named', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('a peer that lies in every chunk is put aside, and named', async (t: Test) => {
     for (const title of songs.keys()) if (title.startsWith('lied about')) alter(join(musicFolder(liar), `${title}.wav`), HEADER_BYTES);
     t.equal((await (apis[3] as Api).audio(ids.get('lied about') as string)).complete, true, 'it plays its lies to itself');
     t.equal(await play(apis[3] as Api, 'lied about'), 'WRONG', 'so it does lie');
@@ -138,7 +135,7 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
     for (let i = 0; i < 4; i++) t.equal(await play(listenerApi, `lied about, and elsewhere ${i}`), 'exact', 'somebody else has it too');
     const ended = await ending;
     t.ok(['cut', 'refused'].includes(ended), `nobody else has it: ${ended}`);
-    await listenerPeer.process.line((line) => line.includes('"liar"') && line.includes(liarPeer.id), { what: 'word of the liar', timeoutMs: PATIENCE_MS });
+    await listenerPeer.process.line((line) => line.includes('"liar"') && line.includes(liarPeer.id), { what: 'word of the liar' });
     t.pass('the log of who listened names it');
     t.ok(((await listenerApi.status()).playback?.wrongChunks ?? 0) > 0, 'and its status counts wrong chunks');
   });

@@ -5,24 +5,23 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
 import type { StorageJson } from '../../../lib/api/copies.ts';
-import { SOON_MS } from '../../../peer/copies/rounds.ts';
 import { startPrivatePeer } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, fetchOriginal, type Peer, programMissing, search, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
 
 const SONGS = 5;
+/** How long the link is watched for copies that nobody asked for. */
+const QUIET_MS = 30_000;
 const SONG_BYTES = 600_000;
 const LIMIT = { text: '2Mbit', bytesPerSecond: 250_000 };
 /** The limit is an average, and the last request of four chunks is not followed by a pause. */
 const BURST_BYTES = 4 * 65_536;
 
-t.setTimeout(TEST_MS);
-const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
+const options = { skip: skip || programMissing() || Sites.missing() };
 t.test('copies between two homes', options, async (t) => {
   const plans = ['192.168.1', '192.168.2'].map((subnet) => ({ subnet, hosts: 2 }));
   const sites = await Sites.create({ name: 'distant-copies', sites: plans });
@@ -32,9 +31,9 @@ t.test('copies between two homes', options, async (t) => {
     startPrivatePeer(host, { args: ['--join', sites.tunnelAddress(first)] });
   const [town, country] = sites.sites as [Site, Site];
   const [owner, spare] = (await Promise.all(town.hosts.map((host) => startPrivatePeer(host)))) as [Peer, Peer];
-  await meet([owner, spare], PATIENCE_MS);
+  await meet([owner, spare]);
   const [keeper, other] = (await Promise.all(country.hosts.map(startCountry))) as [Peer, Peer];
-  await meet([owner, spare, keeper, other], PATIENCE_MS);
+  await meet([owner, spare, keeper, other]);
 
   /** @returns the bytes that reached the second home meanwhile, in whole songs */
   const songsCrossing = async (work: () => Promise<unknown>): Promise<number> => {
@@ -52,7 +51,6 @@ t.test('copies between two homes', options, async (t) => {
   const hasCopies = (peer: Peer, songs: number): Promise<unknown> =>
     until(
       `${peer.name} has ${songs} songs`,
-      PATIENCE_MS,
       () => copiesOn(peer),
       (count) => count === songs,
     );
@@ -65,7 +63,7 @@ t.test('copies between two homes', options, async (t) => {
     await run(owner, ['folders', 'rescan']);
     await hasCopies(spare, SONGS);
     await run(owner, ['house', 'set', 'copies', '4']);
-    await sleep(SOON_MS);
+    await sleep(QUIET_MS);
   });
   t.equal(unasked, 0, 'new songs are copied at home only, even if the target asks for more computers');
   for (const peer of [owner, keeper])
@@ -80,7 +78,7 @@ t.test('copies between two homes', options, async (t) => {
   const pin = async (): Promise<void> => {
     await (await apiOf(other)).post('/api/pins', { song: pinned, pinned: true });
     await hasCopies(other, 2);
-    await sleep(SOON_MS);
+    await sleep(QUIET_MS);
   };
   t.equal(await songsCrossing(pin), 1, 'a pinned song crosses');
   t.equal(await copiesOn(keeper), 0, 'the second home makes no copies of either');
@@ -92,7 +90,7 @@ t.test('copies between two homes', options, async (t) => {
   const backedUp = await songsCrossing(async () => {
     await api.post('/api/storage', { offsite: true });
     const read = (): Promise<StorageJson> => api.get('/api/storage');
-    await until('the backup is complete', PATIENCE_MS, read, ({ offsite }) => offsite?.state === 'complete');
+    await until('the backup is complete', read, ({ offsite }) => offsite?.state === 'complete');
   });
   const bytesPerSecond = (backedUp * SONG_BYTES - BURST_BYTES) / ((performance.now() - startedAt) / 1_000);
   t.equal(backedUp, SONGS - 2, 'the backup fetches only the songs that are not nearby');
@@ -105,7 +103,7 @@ t.test('copies between two homes', options, async (t) => {
   const progress = async (): Promise<StorageJson['offsite']> =>
     (await (await apiOf(restarted)).get<StorageJson>('/api/storage')).offsite;
   const hasAll = (offsite: StorageJson['offsite']): boolean => offsite?.songs === SONGS && offsite.copied === SONGS;
-  await until("after a restart, the offline home's songs still belong to the backup", PATIENCE_MS, progress, hasAll);
+  await until("after a restart, the offline home's songs still belong to the backup", progress, hasAll);
   await run(restarted, ['storage', '--no-offsite']);
   t.has(await progress(), { state: 'off', copied: SONGS }, 'stopping the backup keeps its copies');
 });

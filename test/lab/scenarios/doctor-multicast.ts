@@ -10,7 +10,6 @@ import { openBrowser, openPage } from '../browser.ts';
 import { examine, idsOf, type Said } from '../doctor.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -19,20 +18,19 @@ const FORGOTTEN_MS = 15_000;
 
 const chromium = await findChromium();
 
-t.setTimeout(TEST_MS);
 // The tests mostly wait, so they run side by side.
 t.jobs = TESTS_AT_ONCE;
 t.test(
   'two machines meet where no multicast passes, and say what is wrong',
-  { skip: skip || programMissing(), timeout: TEST_MS },
+  { skip: skip || programMissing() },
   async (t) => {
     const lab = await Lab.create({ name: 'doctor-alone', hosts: 2 });
     t.teardown(() => lab.close());
     await lab.block('multicast', 'all');
     const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
-    t.comment(`met after ${await meet(peers, PATIENCE_MS)} ms`);
+    t.comment(`met after ${await meet(peers)} ms`);
     const [one] = peers as [Peer, Peer];
-    const { finding } = (await one.process.event('alone', PATIENCE_MS)) as { readonly finding?: Finding };
+    const { finding } = (await one.process.event('alone')) as { readonly finding?: Finding };
     t.equal(finding?.id, 'multicast-blocked');
     t.same((await status(one)).network.finding, finding);
     const current = () => status(one);
@@ -48,7 +46,6 @@ t.test(
     await lab.heal();
     await until(
       'nothing is wrong any more',
-      PATIENCE_MS,
       () => status(one),
       ({ network }) => network.finding === null,
     );
@@ -59,7 +56,7 @@ t.test(
 
 t.test(
   "doctor's advice connects computers that are too far apart to find each other without multicast",
-  { skip: skip || programMissing(), timeout: TEST_MS },
+  { skip: skip || programMissing() },
   async (t) => {
     const lab = await Lab.create({ name: 'doctor-far', hosts: 2 });
     t.teardown(() => lab.close());
@@ -79,7 +76,7 @@ t.test(
 
     await alone.process.kill('SIGTERM');
     const joined = await startPeer(laptop, { folders: [], args });
-    await meet([other, joined], PATIENCE_MS);
+    await meet([other, joined]);
     t.strictSame(idsOf(await examine(joined)), ['multicast-blocked']);
   },
 );
@@ -87,7 +84,7 @@ t.test(
 /** In about a third of the labs, the Linux bridge goes on delivering the group to one of the hosts, so the fault was not made. */
 const SWITCH_ATTEMPTS = 7;
 
-t.test('a switch that forgets who wants multicast', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a switch that forgets who wants multicast', { skip: skip || programMissing() }, async (t) => {
   const behindForgetfulSwitch = async (attempt: number): Promise<{ own: Peer; quick: Said }> => {
     const lab = await Lab.create({ name: `doctor-switch-${attempt}`, hosts: 2, snooping: 'forget' });
     t.teardown(() => lab.close());

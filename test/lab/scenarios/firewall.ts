@@ -6,7 +6,6 @@ import t from 'tap';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -17,8 +16,7 @@ const SLEEP_MS = 1_600;
 
 const REJECT = 'table inet firewall { chain in { type filter hook input priority 0; tcp dport 17784 tcp flags & (syn | ack) == syn reject with tcp reset; }; }\n';
 
-t.setTimeout(TEST_MS);
-t.test('three hosts, of which one rejects all connections to its port', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('three hosts, of which one rejects all connections to its port', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'firewall', hosts: 3 });
   t.teardown(() => lab.close());
   const [walled, ...others] = lab.hosts as [Host, Host, Host];
@@ -30,10 +28,10 @@ t.test('three hosts, of which one rejects all connections to its port', { skip: 
   };
 
   const first = await startPeer(walled, { folders: [] });
-  await until('it coordinates', PATIENCE_MS, () => (apis[0] as Api).status(), ({ coordinator }) => coordinator?.id === first.id);
+  await until('it coordinates', () => (apis[0] as Api).status(), ({ coordinator }) => coordinator?.id === first.id);
   const [second, third] = (await Promise.all(others.map((host) => startPeer(host, { folders: [], args: ['--roles', 'none'] })))) as [Peer, Peer];
-  await meet([first, second, third], PATIENCE_MS);
-  const { value: before } = await until('all is settled', PATIENCE_MS, seen, ({ coordinator, users, music, members }) => [coordinator, users, music].every((id) => id === first.id) && members.every((one) => one.endsWith('alive')));
+  await meet([first, second, third]);
+  const { value: before } = await until('all is settled', seen, ({ coordinator, users, music, members }) => [coordinator, users, music].every((id) => id === first.id) && members.every((one) => one.endsWith('alive')));
   await sleep(AFTER_MS); // time to find out who can be called back
 
   const newsOf = (peer: Peer, from: number): string[] => peer.process.lines().slice(from).filter((line) => /"event":"(?:coordinator|handover|role)"/.test(line) || (/"event":"member"/.test(line) && line.includes(first.id)));
@@ -43,7 +41,7 @@ t.test('three hosts, of which one rejects all connections to its port', { skip: 
     process.kill(-third.process.pid, 'SIGSTOP');
     await sleep(SLEEP_MS);
     process.kill(-third.process.pid, 'SIGCONT');
-    await until('it notices that it has slept', PATIENCE_MS, () => third.process.lines().slice(marks[2]), (lines) => lines.some((line) => line.includes('"event":"slept"')));
+    await until('it notices that it has slept', () => third.process.lines().slice(marks[2]), (lines) => lines.some((line) => line.includes('"event":"slept"')));
     await sleep(AFTER_MS);
     t.same(await seen(), before);
     t.same([first, second].map((peer, i) => newsOf(peer, marks[i] as number)), [[], []], 'nor for a moment');

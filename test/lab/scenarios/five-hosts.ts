@@ -9,7 +9,6 @@ import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, play, programMissing, status } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
@@ -22,8 +21,7 @@ const BLOCKED_HOSTS = effort({ short: 3, long: HOSTS });
 /** Several chunks, and not a whole number of them. */
 const MUSIC = { each: 2, soundBytes: 300_001 };
 
-t.setTimeout(TEST_MS);
-t.test('five hosts, each with songs of its own', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('five hosts, each with songs of its own', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'five-hosts', hosts: HOSTS + 1 });
   t.teardown(() => lab.close());
   const hosts = lab.hosts.slice(0, HOSTS);
@@ -32,13 +30,13 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
   const avahi = avahiMissing() === false ? [lab.host(1), lab.host(HOSTS + 1)] : [];
   await Promise.all(avahi.map(startAvahi));
 
-  await t.test('become one library', { timeout: TEST_MS }, async (t) => {
+  await t.test('become one library', async (t) => {
     const peers = await startAll(hosts, 'data');
     t.teardown(() => killAll(peers));
     await claimWhole(t, peers, music);
     t.equal((await status(peers[0] as Peer)).network.mode, 'multicast');
 
-    await t.test('for a command as for everybody else', { timeout: TEST_MS }, async (t) => {
+    await t.test('for a command as for everybody else', async (t) => {
       for (const [i, peer] of peers.slice(0, COMMAND_HOSTS).entries()) {
         const say = async (...argv: readonly string[]): Promise<any> => {
           const { code, stdout, stderr } = await command(peer, [...argv, '--json']);
@@ -56,12 +54,11 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
       }
     });
 
-    await t.test('are listed and resolved by avahi-browse, beside a peer and elsewhere', { skip: avahiMissing(), timeout: TEST_MS }, async (t) => {
+    await t.test('are listed and resolved by avahi-browse, beside a peer and elsewhere', { skip: avahiMissing() }, async (t) => {
       const expected = peers.map(({ host, port }) => `${host.address}:${port}`).sort();
       for (const machine of avahi) {
         const { value } = await until(
           `avahi-browse on ${machine.name} resolves ${expected}`,
-          PATIENCE_MS,
           () => browse(machine, '_spotify-peer._tcp'),
           (found) => JSON.stringify(found.map(({ address, port }) => `${address}:${port}`).sort()) === JSON.stringify(expected),
         );
@@ -73,7 +70,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
     });
   });
 
-  await t.test('become one library with multicast blocked, when the others are told of the first', { timeout: TEST_MS }, async (t) => {
+  await t.test('become one library with multicast blocked, when the others are told of the first', async (t) => {
     await lab.block('multicast', 'all');
     const peers = await startAll(hosts.slice(0, BLOCKED_HOSTS), 'data-blocked', { argsOf: ({ number }) => (number === 1 ? [] : ['--join', lab.host(1).address]) });
     await claimWhole(t, peers, music.slice(0, BLOCKED_HOSTS * MUSIC.each));

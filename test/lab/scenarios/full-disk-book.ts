@@ -10,7 +10,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { anna, KITCHEN, startKitchen } from '../../fixtures/speakers/kitchen.ts';
-import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
+import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../until.ts';
 
 const DATA = '/run/small-disk';
@@ -59,9 +59,9 @@ t.test('a full data disk stops no book', { skip: skip || mpvMissing }, async (t)
 
   rmSync(FILLER);
   // A renewal before this would leave the position to the next one, a minute later.
-  await until('it has noticed the space', SOON_MS, async () => (await peer.core.status()).disk === 'ok', Boolean);
+  await until('it has noticed the space', async () => (await peer.core.status()).disk === 'ok', Boolean);
   await playForOneRenewal();
-  await until('the position is stored once there is space', SOON_MS, stored, (queue) => queue?.index === 1);
+  await until('the position is stored once there is space', stored, (queue) => queue?.index === 1);
   await update({ playing: false });
   t.has((await queueWhen('it pauses', ({ place }) => !place.playing)).place, { index: 1 });
 });

@@ -9,7 +9,7 @@ import type { ScanJson } from '../../../lib/api/scans.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { PATIENCE_MS } from '../patience.ts';
 import { apiOf, command, eventsOf, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -34,7 +34,6 @@ const scanReports = (peer: Peer): number[] => eventsOf<{ songs: number }>(peer, 
 async function untilStalled(laptop: Peer): Promise<void> {
   await until(
     'the scan waits for the disk',
-    PATIENCE_MS,
     () => status(laptop),
     ({ disk, catalog }) => disk === 'full' && catalog.scanning && catalog.scan === null,
   );
@@ -49,8 +48,7 @@ async function songsOnceFinished(laptop: Peer): Promise<number> {
   throw new Error(`the scan didn't finish:\n${laptop.process.tail()}`);
 }
 
-t.setTimeout(TEST_MS);
-t.test('a scan waits for a full data disk', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a scan waits for a full data disk', { skip: skip || programMissing() }, async (t) => {
   // Hosts keep the mounts that they begin with.
   for (const folder of [DATA, BACKUP]) mkdirSync(folder, { mode: 0o700 });
   execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES},mode=0700`, 'tmpfs', DATA]);
@@ -76,7 +74,7 @@ t.test('a scan waits for a full data disk', { skip: skip || programMissing(), ti
 
   const checkUnfinished = async (t: Test): Promise<void> => {
     await untilStalled(laptop);
-    await meet([laptop, desktop], PATIENCE_MS);
+    await meet([laptop, desktop]);
     for (const peer of [laptop, desktop]) {
       const safe = await command(peer, ['safe', 'laptop']);
       t.match(safe, { code: 1, stdout: /may not be counted yet/ }, `${peer.name} doesn't call the laptop expendable`);
@@ -98,14 +96,13 @@ t.test('a scan waits for a full data disk', { skip: skip || programMissing(), ti
 
     rmSync(FILLER);
     t.equal(await songsOnceFinished(laptop), songs);
-    await laptop.process.event('scanned', PATIENCE_MS);
+    await laptop.process.event('scanned');
     t.same(scanReports(laptop), [songs]);
   });
 
   await t.test('music that is added later reopens the scan', async (t) => {
     await until(
       'the desktop has a copy of every song',
-      PATIENCE_MS,
       () => command(desktop, ['safe', 'laptop']),
       ({ code }) => code === 0,
     );
@@ -122,14 +119,14 @@ t.test('a scan waits for a full data disk', { skip: skip || programMissing(), ti
     await desktop.process.kill();
     t.match(await command(laptop, ['storage', '--full-copy', '--folder', BACKUP]), { code: 0 });
     const before = songs;
-    await until('the backup is complete', PATIENCE_MS, songsOnBackup, (count) => count === before);
+    await until('the backup is complete', songsOnBackup, (count) => count === before);
 
     fillDisk(t, { freeBytes: LITTLE_BYTES });
     addSongs(MANY_SONGS);
     await untilStalled(laptop);
     const recorded = (await status(laptop)).catalog.ownSongs;
     t.ok(before < recorded && recorded < songs, `${recorded} of ${songs} songs are recorded`);
-    await until('the backup has them', PATIENCE_MS, songsOnBackup, (count) => count >= recorded);
+    await until('the backup has them', songsOnBackup, (count) => count >= recorded);
 
     rmSync(FILLER);
     t.equal(await songsOnceFinished(laptop), songs);

@@ -10,7 +10,6 @@ import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, play, programMissing, search, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -20,8 +19,7 @@ const DISK_BYTES = 8_000_000;
 const OTHERS_BYTES = 6_000_000;
 const DATA = '/run/small-disk';
 
-t.setTimeout(TEST_MS);
-t.test('a full disk stops the caching with one line, and not the playing', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a full disk stops the caching with one line, and not the playing', { skip: skip || programMissing() }, async (t) => {
   // before there are hosts, which keep the mounts that they begin with
   mkdirSync(DATA, { mode: 0o700 });
   execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES},mode=0700`, 'tmpfs', DATA]);
@@ -35,8 +33,8 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
     await startPeer(owner, { folders: [musicFolder(owner)] }),
     await startPeer(listener, { data: DATA, folders: [musicFolder(listener)], args: ['--cache', '1GB'] }),
   ] as const;
-  await meet([...peers], PATIENCE_MS);
-  await agree([...peers], MUSIC.each, PATIENCE_MS);
+  await meet([...peers]);
+  await agree([...peers], MUSIC.each);
   const songs = await search(peers[1]);
   const output = join(listener.directory, 'played.wav');
   const wrong: string[] = [];
@@ -60,7 +58,7 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
   await playAll();
   await playAll();
   t.same(wrong, [], 'every song is exact, however full the disk is');
-  const { value } = await until('something is kept', PATIENCE_MS, () => api.status(), ({ cache: kept }) => kept.songs > 0);
+  const { value } = await until('something is kept', () => api.status(), ({ cache: kept }) => kept.songs > 0);
   t.ok(value.cache.bytes > 0 && value.cache.bytes <= 0.9 * DISK_BYTES, `${value.cache.bytes} bytes of ${DISK_BYTES} are kept`);
   t.equal(peers[1].process.lines().filter((line) => line.includes('"trouble"')).length, 1);
   t.equal(peers[1].process.ended, undefined);
@@ -68,22 +66,22 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
   await t.test('when even the database has no room, status says so, and writing resumes once there is', async (t) => {
     // The peer could otherwise make room by dropping a copy, and recover before `status` has run.
     await command(peers[1], ['storage', '--cache', '0']);
-    await until('the cache is empty', PATIENCE_MS, () => api.status(), ({ cache }) => cache.bytes === 0);
+    await until('the cache is empty', () => api.status(), ({ cache }) => cache.bytes === 0);
     t.throws(() => writeFileSync(others, Buffer.alloc(DISK_BYTES)), { code: 'ENOSPC' });
     let attempts = 0;
     const like = (): Promise<string> =>
       api.post('/api/stars', { profile: `late-${attempts++}`, songs: songs.map(({ id }) => id), starred: true }).then(() => 'saved', String);
-    await until('a change is refused', PATIENCE_MS, like, (result) => /disk is full/.test(result));
+    await until('a change is refused', like, (result) => /disk is full/.test(result));
     const current = () => api.status();
     await expectProblem(t, current, 'cannot-save', { cause: 'full' });
     t.match((await command(peers[1], ['status'])).stdout, /disk +full: changes can't be saved/);
     rmSync(others);
-    await peers[1].process.event('disk-recovered', PATIENCE_MS);
+    await peers[1].process.event('disk-recovered');
     t.equal(await like(), 'saved');
     t.equal((await api.status()).disk, 'ok');
     const last = `late-${attempts - 1}`;
     const other = await Api.open(owner);
-    await until('the other computer has the change', PATIENCE_MS, () => other.stars(last), (stars) => stars.length === songs.length);
+    await until('the other computer has the change', () => other.stars(last), (stars) => stars.length === songs.length);
     await Promise.all(peers.map(({ process }) => process.kill('SIGKILL')));
     await startPeer(listener, { data: DATA, folders: [musicFolder(listener)] });
     for (const profile of ['person-19', last]) t.equal((await api.stars(profile)).length, songs.length, 'it is on the disk');

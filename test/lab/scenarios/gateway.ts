@@ -9,7 +9,6 @@ import { avahiMissing, startAvahi } from '../avahi.ts';
 import { NamePoll, type Opened } from '../by-name.ts';
 import { effort, isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { departuresSeenBy, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -30,8 +29,7 @@ interface Served {
   readonly api: Api;
 }
 
-t.setTimeout(TEST_MS);
-t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiMissing() || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiMissing() || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'gateway', hosts: 4 });
   t.teardown(() => lab.close());
   const observer = lab.host(4);
@@ -50,7 +48,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
   /** All of these see each other, and say the same of who does what. */
   const agreed = async (peers: readonly Served[]): Promise<{ readonly coordinator: Served; readonly gateway: Served }> => {
     const ids = peers.map(({ peer }) => peer.id);
-    const { value } = await until('all agree on who does what', PATIENCE_MS, () => Promise.all(peers.map(rolesOf)), (views) =>
+    const { value } = await until('all agree on who does what', () => Promise.all(peers.map(rolesOf)), (views) =>
       views.every(({ coordinator, gateway, alive }) => coordinator === views[0]?.coordinator && gateway === views[0]?.gateway && [coordinator, gateway].every((id) => ids.includes(id ?? '')) && alive.length === peers.length - 1),
     );
     const of = (id: string | null | undefined): Served => peers.find(({ peer }) => peer.id === id) as Served;
@@ -58,7 +56,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
   };
   /** When the page came again that somebody opened after `since`, from another machine than before. */
   const cameBack = async (poll: NamePoll, since: number, before: Host): Promise<number> => {
-    const { value } = await until('the page comes from another machine', PATIENCE_MS, () => poll.since(since).find(({ address, page }) => page !== null && address !== before.address), (one) => one !== undefined);
+    const { value } = await until('the page comes from another machine', () => poll.since(since).find(({ address, page }) => page !== null && address !== before.address), (one) => one !== undefined);
     return (value as Opened).to - since;
   };
   /** Whoever holds the name has answered for it a moment ago: a record of less than a second is spared by a cache-flush (RFC 6762, 10.2). */
@@ -78,15 +76,15 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
 
   const first = await start(lab.host(1));
   await t.test('alone, the first machine holds every role, and its page opens by name', async (t) => {
-    await until('it holds all roles', PATIENCE_MS, () => first.api.status(), ({ roles }) => Object.values(roles).every((holder) => holder === first.peer.id));
+    await until('it holds all roles', () => first.api.status(), ({ roles }) => Object.values(roles).every((holder) => holder === first.peer.id));
     const { stdout } = await observer.exec('avahi-resolve', ['-4', '-n', NAME]);
     t.equal(stdout.trim(), `${NAME}\t${first.peer.host.address}`);
   });
   await Promise.all([start(lab.host(2)), start(lab.host(3))]);
 
-  await t.test('a machine that leaves politely causes no gap, be it gateway, or coordinator and gateway in one', { timeout: TEST_MS }, async (t) => {
+  await t.test('a machine that leaves politely causes no gap, be it gateway, or coordinator and gateway in one', async (t) => {
     const poll = new NamePoll(observer, NAME, 'nss');
-    await until('the page opens', PATIENCE_MS, () => poll.since(0).at(-1), (one) => typeof one?.page === 'string');
+    await until('the page opens', () => poll.since(0).at(-1), (one) => typeof one?.page === 'string');
     for (let round = 0; round < 2 * ROUNDS; round += 1) {
       const { coordinator, gateway } = await agreed(served);
       const what = coordinator === gateway ? 'the coordinator and gateway' : 'the gateway';
@@ -108,7 +106,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
     await poll.stop();
   });
 
-  await t.test('the page is back after the gateway was killed', { timeout: TEST_MS }, async (t) => {
+  await t.test('the page is back after the gateway was killed', async (t) => {
     const poll = new NamePoll(observer, NAME, 'avahi-resolve');
     const reasons: (string | undefined)[] = [];
     for (let round = 0; round < KILLS; round += 1) {
@@ -127,7 +125,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
     await poll.stop();
   });
 
-  await t.test('and after its cable was cut; who comes back takes nothing', { timeout: TEST_MS }, async (t) => {
+  await t.test('and after its cable was cut; who comes back takes nothing', async (t) => {
     const poll = new NamePoll(observer, NAME, 'avahi-resolve');
     for (let round = 0; round < ROUNDS; round += 1) {
       const { coordinator, gateway } = await agreed(served);
@@ -143,7 +141,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
       const healed = await agreed(served);
       t.comment(`all agreed ${Date.now() - pluggedAt} ms after the cable was in again`);
       t.not(healed.gateway.peer.host.name, host.name, 'who comes back is not gateway');
-      const { ms: alone } = await until('the name leads there alone', PATIENCE_MS, () => poll.since(Date.now() - 1_000), (last) =>
+      const { ms: alone } = await until('the name leads there alone', () => poll.since(Date.now() - 1_000), (last) =>
         last.length > 0 && last.every(({ address, page }) => page !== null && address === healed.gateway.peer.host.address),
       );
       t.comment(`${next === healed.gateway ? '' : 'the gateway moved on, '}the name led there alone ${alone} ms later`);
@@ -153,7 +151,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
   });
 
   // ten seconds each, and the simulator has sleep in every schedule
-  if (isLong) await t.test('who is suspended for ten seconds follows the coordinator of now, and is gateway no more', { timeout: TEST_MS }, async (t) => {
+  if (isLong) await t.test('who is suspended for ten seconds follows the coordinator of now, and is gateway no more', async (t) => {
     const poll = new NamePoll(observer, NAME, 'nss');
     for (const which of ['coordinator', 'gateway', 'coordinator', 'gateway'] as const) {
       const { [which]: sleeper } = await agreed(served);
@@ -175,7 +173,7 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
     await poll.stop();
   });
 
-  await t.test('who is alone again stops cleanly', { timeout: TEST_MS }, async (t) => {
+  await t.test('who is alone again stops cleanly', async (t) => {
     const { gateway } = await agreed(served);
     await Promise.all(served.filter((one) => one !== gateway).map(({ peer }) => peer.process.kill('SIGKILL')));
     await agreed([gateway]);

@@ -4,7 +4,6 @@ import t from 'tap';
 import { CastSpeaker } from '../cast-speaker.ts';
 import { breaksOf, describe, jumpsOf, songsOf } from '../coded-album.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing } from '../peers.ts';
 import { SpeakerHouse } from '../speaker-house.ts';
 import { until } from '../until.ts';
@@ -14,9 +13,7 @@ const SONGS = [8, 8, LONG_SECONDS, LONG_SECONDS].map((seconds, index) => ({ numb
 const KILLS = 10;
 /** The driver tolerates a small difference from the queue. */
 const TOLERANCE_SECONDS = 3;
-const patient = { timeout: TEST_MS };
 
-t.setTimeout(TEST_MS);
 const missing = skip || programMissing() || (!installed('ffmpeg') && 'ffmpeg not installed');
 t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
   const house = await SpeakerHouse.open({ name: 'google-cast', kinds: [], songs: SONGS });
@@ -28,7 +25,7 @@ t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
   const drivers = (): string[] =>
     kitchen.report.commands.map(({ host }) => host).filter((host, i, hosts) => host !== hosts[i - 1]);
 
-  await t.test('plays an album, with each next song preloaded', patient, async (t) => {
+  await t.test('plays an album, with each next song preloaded', async (t) => {
     await kitchen.play([1, 2, 3, 4]);
     await kitchen.hear('the third song plays', ({ song }) => song === 3);
     t.comment(describe(kitchen.report.passages));
@@ -36,7 +33,7 @@ t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
     t.ok(count('QUEUE_INSERT') > 0);
   });
 
-  await t.test('continues through ten kills of its driver', patient, async (t) => {
+  await t.test('continues through ten kills of its driver', async (t) => {
     const before = drivers().length;
     const sinceMs = kitchen.report.nowMs;
     for (let kill = 1; kill <= KILLS; kill += 1) {
@@ -45,10 +42,10 @@ t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
       const loads = count('LOAD');
       house.avoid(victim);
       await victim.process.kill('SIGKILL');
-      await until('another computer takes over', PATIENCE_MS, () => count('LOAD') > loads, Boolean);
+      await until('another computer takes over', () => count('LOAD') > loads, Boolean);
       await kitchen.hear('the music continues');
       await house.restart(victim);
-      await meet(house.peers, PATIENCE_MS);
+      await meet(house.peers);
     }
     await kitchen.hear('it is still playing');
     const passages = kitchen.report.passages.filter(({ endMs }) => endMs > sinceMs);
@@ -69,23 +66,23 @@ t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
     t.strictSame([count('LAUNCH'), count('SET_VOLUME')], [1, 0], 'none restarts the player or changes the volume');
   });
 
-  await t.test('is left alone while it is idle', patient, async (t) => {
-    await until('no computer is connected', PATIENCE_MS, () => group.report.connections === 0, Boolean);
+  await t.test('is left alone while it is idle', async (t) => {
+    await until('no computer is connected', () => group.report.connections === 0, Boolean);
     t.strictSame(group.report.commands, []);
   });
 
-  await t.test('pauses, seeks and resumes', patient, async (t) => {
+  await t.test('pauses, seeks and resumes', async (t) => {
     await group.play([3, 4]);
     await group.hear('it plays');
     await group.update({ playing: false });
     const isSilent = (): boolean => group.report.nowMs - (group.report.passages.at(-1)?.endMs ?? 0) > 1_000;
-    await until('it is silent', PATIENCE_MS, isSilent, Boolean);
+    await until('it is silent', isSilent, Boolean);
     await group.update({ playing: true, positionMs: 30_000 });
     await group.hear('it plays from there', ({ fromSeconds, toSeconds }) => fromSeconds > 29 && toSeconds > 33);
     t.strictSame(songsOf(group.report.passages), [3]);
   });
 
-  await t.test('is reported when it fails, and disturbs nothing else', patient, async (t) => {
+  await t.test('is reported when it fails, and disturbs nothing else', async (t) => {
     const sinceMs = group.report.nowMs;
     const problem = async (): Promise<string> => (await kitchen.device())?.problem ?? '';
     const faults = [
@@ -95,13 +92,13 @@ t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
     ] as const;
     for (const [signal, message] of faults) {
       process.kill(kitchen.process.pid, signal);
-      t.pass((await until('the problem is reported', PATIENCE_MS, problem, (text) => message.test(text))).value);
-      await until('the queue is paused', PATIENCE_MS, async () => (await kitchen.queue())?.playing === false, Boolean);
+      t.pass((await until('the problem is reported', problem, (text) => message.test(text))).value);
+      await until('the queue is paused', async () => (await kitchen.queue())?.playing === false, Boolean);
       await kitchen.process.kill('SIGKILL');
       await kitchen.switchOn();
       await kitchen.play([3, 4]);
       await kitchen.hear('it plays again after a restart');
-      await until('the message is gone', PATIENCE_MS, problem, (text) => text === '');
+      await until('the message is gone', problem, (text) => text === '');
     }
     await group.hear('the other one is still playing');
     t.strictSame(jumpsOf(group.report.passages.filter(({ endMs }) => endMs > sinceMs)), []);

@@ -4,7 +4,6 @@ import { extname, join } from 'node:path';
 import t from 'tap';
 import { readCapture } from '../../../bin/monitor/captured.ts';
 import { type Host, Lab } from '../lab.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import type { Running } from '../running.ts';
 import { until } from '../until.ts';
 
@@ -49,16 +48,15 @@ const send = async (from: Host, text: string, address: string, { times = 1, expe
 
 const listen = async (host: Host): Promise<Running> => {
   const listener = host.spawn(process.execPath, ['-e', LISTEN], { name: 'listener' });
-  await listener.line((line) => line === 'listening', { what: 'socket', timeoutMs: PATIENCE_MS });
+  await listener.line((line) => line === 'listening', { what: 'socket' });
   return listener;
 };
 
 const heard = (listener: Running, text: string): number => listener.lines().filter((line) => line.includes(`"${text}"`)).length;
 const hears = (listener: Running, text: string, times = 1): Promise<unknown> =>
-  until(`${listener.what} hears '${text}'`, PATIENCE_MS, () => heard(listener, text), (count) => count === times);
+  until(`${listener.what} hears '${text}'`, () => heard(listener, text), (count) => count === times);
 
-t.setTimeout(TEST_MS);
-t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
+t.test('a lab of three hosts', { skip }, async (t) => {
   const lab = await Lab.create({ name: 'harness', hosts: 3 });
   t.teardown(() => lab.close());
   const [h1, h2, h3] = lab.hosts as [Host, Host, Host];
@@ -141,7 +139,7 @@ t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
     await lab.rate(h2, '10mbit');
     const before = await lab.traffic(h2);
     const server = h2.spawn(process.execPath, ['-e', `require('node:net').createServer((s) => s.on('error', () => {}).end(Buffer.alloc(1e6))).listen(6000, () => console.log('listening'))`], { name: 'server' });
-    await server.line((line) => line === 'listening', { what: 'server', timeoutMs: PATIENCE_MS });
+    await server.line((line) => line === 'listening', { what: 'server' });
     const fetch = `const start = Date.now(); let bytes = 0; require('node:net').connect(6000, '${h2.address}')
       .on('data', (chunk) => { bytes += chunk.length; }).on('end', () => console.log(bytes, Date.now() - start))`;
     const [bytes, ms] = (await h1.run(process.execPath, ['-e', fetch])).split(' ').map(Number) as [number, number];
@@ -151,7 +149,7 @@ t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
     t.ok(sentBytes - before.sentBytes > 1e6, 'the switch saw it pass');
     await lab.rate(h2, 'off');
     const fetchMs = async (): Promise<number> => Number((await h1.run(process.execPath, ['-e', fetch])).split(' ')[1]);
-    await t.resolves(until('the rate is lifted', PATIENCE_MS, fetchMs, (ms) => ms < 600), 'without a rate it can be faster');
+    await t.resolves(until('the rate is lifted', fetchMs, (ms) => ms < 600), 'without a rate it can be faster');
   });
 
   await t.test('delays frames', { skip: Lab.rawFrames() }, async (t) => {
@@ -161,11 +159,11 @@ t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
       (async () => { let least = 1e9; for (let i = 0; i < 5; i++) least = Math.min(least, await once()); console.log(least); })()`;
     await lab.delay(h2, 50);
     const roundTripMs = async (): Promise<number> => Number(await h1.run(process.execPath, ['-e', roundTrip]));
-    const { value: slow } = await until('the delay is no longer than it was set', PATIENCE_MS, roundTripMs, (ms) => ms < 300);
+    const { value: slow } = await until('the delay is no longer than it was set', roundTripMs, (ms) => ms < 300);
     t.ok(slow >= 100, `a round trip takes 100 ms, it took ${slow}`);
     t.equal(await send(h1, 'ask-slow', GROUP, { expected: 2 }), 2, 'multicast passes too');
     await lab.delay(h2, 0);
-    await t.resolves(until('the delay is lifted', PATIENCE_MS, roundTripMs, (ms) => ms < 100), 'without a delay it can be faster');
+    await t.resolves(until('the delay is lifted', roundTripMs, (ms) => ms < 100), 'without a delay it can be faster');
   });
 
   await t.test('records what passes the switch', { skip: Lab.rawFrames() }, async (t) => {
@@ -192,17 +190,17 @@ t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
 
   await t.test('kills what was started, and says how it ended', async (t) => {
     t.same(await second.kill('SIGKILL'), { code: null, signal: 'SIGKILL' });
-    await t.rejects(second.line(() => false, { what: 'miracle', timeoutMs: PATIENCE_MS }), /h2: listener: no miracle before it ended with SIGKILL/);
+    await t.rejects(second.line(() => false, { what: 'miracle' }), /h2: listener: no miracle before it ended with SIGKILL/);
     t.same(await h1.exec('sleep', ['9'], { timeoutMs: 50 }), { code: null, signal: 'SIGKILL', stdout: '', stderr: '\n(killed after 50 ms)' });
   });
 });
 
-t.test('a switch that snoops', { skip, timeout: TEST_MS }, async (t) => {
+t.test('a switch that snoops', { skip }, async (t) => {
   const lab = await Lab.create({ name: 'snooping', hosts: 3, snooping: 'snoop' });
   t.teardown(() => lab.close());
   const [h1, h2, h3] = lab.hosts as [Host, Host, Host];
   await listen(h2);
-  await until('what nobody asked for no longer reaches h3', PATIENCE_MS, async () => {
+  await until('what nobody asked for no longer reaches h3', async () => {
     const before = await lab.traffic(h3);
     t.equal(await send(h1, 'ask', GROUP, { times: 50, expected: 50 }), 50, 'the group reaches who joined it');
     const { receivedBytes } = await lab.traffic(h3);

@@ -8,7 +8,6 @@ import { curl } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -26,8 +25,7 @@ socket.bind(1900, () => console.log('ready'));`;
 
 const missing = skip || programMissing() || (!installed('curl') && 'curl is not installed');
 
-t.setTimeout(TEST_MS);
-t.test('a laptop recognises its home without the ARP cache', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('a laptop recognises its home without the ARP cache', { skip: missing }, async (t) => {
   const lab = await Lab.create({ name: 'hidden-router', hosts: 4 });
   t.teardown(() => lab.close());
   const [host, home, cafe, desktopHost] = lab.hosts as [Host, Host, Host, Host];
@@ -36,7 +34,6 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
   const upnp = home.spawn(process.execPath, ['-e', UPNP_ROUTER], { name: 'upnp' });
   await until(
     'the router answers',
-    PATIENCE_MS,
     () => upnp.lines().join(),
     (text) => text.includes('ready'),
   );
@@ -47,7 +44,6 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
     (
       await host.exec(process.execPath, [PROGRAM, ...args, '--data', dataOf(host)], {
         env: { ...env, ...more },
-        timeoutMs: PATIENCE_MS,
       })
     ).stdout;
   const goTo = (lan: string, address: string, who = host) =>
@@ -61,7 +57,6 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
   const sees = (identifiedBy: string, trusted: boolean) =>
     until(
       `the LAN is identified by ${identifiedBy}`,
-      PATIENCE_MS,
       async () => (await status(laptop)).network.lans?.[0],
       (lan) => lan?.identifiedBy === identifiedBy && lan.trusted === trusted,
     );
@@ -83,7 +78,7 @@ t.test('a laptop recognises its home without the ARP cache', { skip: missing, ti
 
   await goTo('home', '192.168.1.10', desktopHost);
   // Computers see each other a moment before they know that they share a network. Only then may one vouch.
-  await agree([laptop, await startPeer(desktopHost, { folders: [musicFolder(desktopHost)] })], 2, PATIENCE_MS);
+  await agree([laptop, await startPeer(desktopHost, { folders: [musicFolder(desktopHost)] })], 2);
   await upnp.kill('SIGTERM');
   await goTo('home', '192.168.1.22');
   await sees('address', true);

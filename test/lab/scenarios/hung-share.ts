@@ -13,7 +13,7 @@ import type { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder, soundOf, wav } from '../music.ts';
 import { agree } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { PATIENCE_MS } from '../patience.ts';
 import { apiOf, command, NO_COPIES, programMissing, startPeer } from '../peers.ts';
 import { mountShare, shareMissing } from '../share.ts';
 import { until } from '../until.ts';
@@ -24,10 +24,9 @@ const LONG_BYTES = 24_000_000;
 
 const titles = (word: string): string[] => Array.from({ length: REQUESTS }, (_, index) => `${word} ${index}`);
 
-t.setTimeout(TEST_MS);
 t.test(
   'music keeps playing while a share hangs, and everything recovers when it returns',
-  { skip: skip || programMissing() || shareMissing(), timeout: TEST_MS },
+  { skip: skip || programMissing() || shareMissing() },
   async (t) => {
     const lab = await Lab.create({ name: 'hung-share', hosts: 2 });
     t.teardown(() => lab.close());
@@ -54,9 +53,9 @@ t.test(
     let peer = await start([share.path, local]);
     const here = await apiOf(peer);
     const there = await apiOf(other);
-    const { songs } = await agree([peer, other], sounds.size, PATIENCE_MS);
+    const { songs } = await agree([peer, other], sounds.size);
 
-    const eventually = (claim: string, holds: () => Promise<unknown>) => until(claim, PATIENCE_MS, holds, Boolean);
+    const eventually = (claim: string, holds: () => Promise<unknown>) => until(claim, holds, Boolean);
     const run = (...args: string[]) => command(peer, args);
     const idOf = (title: string): string => songs.find((song) => song.title === title)!.id;
     /** Says what went wrong with each song that doesn't play. */
@@ -92,7 +91,7 @@ t.test(
     });
     await settled(here, there);
 
-    await t.test('during playback, a scan and a verification', { timeout: TEST_MS }, async (t) => {
+    await t.test('during playback, a scan and a verification', async (t) => {
       const path = `/api/songs/${idOf('Long')}/audio`;
       const request = get({ socketPath: here.socket, path, headers: { host: new URL(peer.http).host }, agent: false });
       const [playing] = (await once(request, 'response')) as [IncomingMessage];
@@ -122,7 +121,7 @@ t.test(
     });
     await checkRecovery('Meanwhile');
 
-    await t.test('during a stop and a start', { timeout: TEST_MS }, async (t) => {
+    await t.test('during a stop and a start', async (t) => {
       await eventually('the scan has ended', async () => !(await here.status()).catalog.scanning);
       share.suspend();
       write(nas, 'Overnight');

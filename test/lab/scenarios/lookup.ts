@@ -20,8 +20,7 @@ import { destinationsIn } from '../pcap.ts';
 import { apiOf, command, fetchOriginal, NO_COPIES, type Peer, programMissing, search, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
-const PATIENCE_MS = 120_000;
-const TEST_MS = 900_000;
+const NEVER_MS = 900_000;
 /** Longer than a computer waits before it searches for covers. */
 const QUIET_MS = 5_000;
 const ALBUMS = ['Amber', 'Birch', 'Cedar', 'Dune', 'Ember', 'Fjord'];
@@ -73,13 +72,12 @@ async function sentOutside(lab: Lab, action: () => Promise<void>): Promise<strin
   // A last packet shows that the capture is complete.
   const marker = `${OUTSIDE}:9`;
   await lab.host(1).run('bash', ['-c', `echo > /dev/udp/${OUTSIDE}/9`]);
-  await until('the marker is recorded', PATIENCE_MS, () => destinationsIn(file).includes(marker), Boolean);
+  await until('the marker is recorded', () => destinationsIn(file).includes(marker), Boolean);
   await endCapture();
   return destinationsIn(file).filter((to) => to !== marker && !/^(10\.99\.0|224|239|255)\./.test(to));
 }
 
-const options = { skip: skip || programMissing() || Lab.rawFrames(), timeout: TEST_MS };
-t.setTimeout(TEST_MS);
+const options = { skip: skip || programMissing() || Lab.rawFrames() };
 t.test('a house sends nothing while lookups are off, and keeps the limits while they are on', options, async (t) => {
   const lab = await Lab.create({ name: 'lookup', hosts: 3 });
   t.teardown(() => lab.close());
@@ -111,13 +109,13 @@ t.test('a house sends nothing while lookups are off, and keeps the limits while 
       [...peers, ...peers].map(async (peer) => {
         const song = nextSong();
         const read = (): Promise<string | undefined> => lyricsOn(peer, song);
-        await until(`${peer.name} has lyrics`, PATIENCE_MS, read, (line) => line === wordsOf(song.title));
+        await until(`${peer.name} has lyrics`, read, (line) => line === wordsOf(song.title));
       }),
     );
 
   const coversFound = async (peer: Peer, count: number): Promise<void> => {
     const read = async (): Promise<number> => (await albumsOn(peer)).filter(({ cover }) => cover).length;
-    await until(`${peer.name} lists ${count} covers`, PATIENCE_MS, read, (found) => found >= count);
+    await until(`${peer.name} lists ${count} covers`, read, (found) => found >= count);
   };
 
   const showAllCovers = async (peer: Peer): Promise<void> => {
@@ -143,7 +141,7 @@ t.test('a house sends nothing while lookups are off, and keeps the limits while 
 
   const whileOn = await sentOutside(lab, async () => {
     // The fourth request hangs, so the failover always comes in the middle of the work.
-    musicBrainz.faults.push(undefined, undefined, undefined, { kind: 'slow', ms: TEST_MS });
+    musicBrainz.faults.push(undefined, undefined, undefined, { kind: 'slow', ms: NEVER_MS });
     await setLookup(peers[0] as Peer, 'on');
     await Promise.all([readLyricsEverywhere(), ...peers.map((peer) => coversFound(peer, 1))]);
     const { from } = await musicBrainz.received(4);
@@ -158,7 +156,7 @@ t.test('a house sends nothing while lookups are off, and keeps the limits while 
     lrclib.faults.push({ kind: 'html', status: 429, retryAfter: 3 });
     await readLyricsEverywhere();
 
-    lrclib.faults.push({ kind: 'slow', ms: TEST_MS });
+    lrclib.faults.push({ kind: 'slow', ms: NEVER_MS });
     const [listener, owner] = peers as [Peer, Peer];
     const song = nextSong();
     const arrival = lrclib.received(lrclib.requests.length + 1);

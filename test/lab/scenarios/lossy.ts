@@ -5,15 +5,13 @@ import t from 'tap';
 import { Lab } from '../lab.ts';
 import { generate } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
-import { TEST_MS } from '../patience.ts';
 import { programMissing } from '../peers.ts';
 
 /** Four chunks a song. */
 const MUSIC = { each: 2, soundBytes: 200_001 };
 const LOSS_PERCENT = { unicast: 2, multicast: 30 };
 
-t.setTimeout(TEST_MS);
-t.test('five hosts that lose 30% of multicast and 2% of unicast packets become one library, and play all of it', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('five hosts that lose 30% of multicast and 2% of unicast packets become one library, and play all of it', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'lossy', hosts: 5 });
   t.teardown(() => lab.close());
   const music = generate(lab.hosts, MUSIC);

@@ -9,7 +9,6 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest, viewOf } from '../views.ts';
@@ -19,22 +18,21 @@ const MUSIC = { each: 2, soundBytes: 2_000 };
 
 const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)] });
 
-t.setTimeout(TEST_MS);
-t.test('three hosts whose disks are lost', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('three hosts whose disks are lost', { skip: skip || programMissing() }, async (t) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'lost-disks', hosts: 3 });
   t.teardown(() => lab.close());
   generate(lab.hosts, MUSIC);
   const apis = (await Promise.all(lab.hosts.map((host) => Api.open(host)))) as [Api, Api, Api];
   const peers = await Promise.all(lab.hosts.map(start));
-  await meet(peers, PATIENCE_MS);
-  const songs = (await agree(peers, 6, PATIENCE_MS)).songs.map(({ id }) => id);
+  await meet(peers);
+  const songs = (await agree(peers, 6)).songs.map(({ id }) => id);
 
   /** Writes again and again until somebody else has it. */
   const replicated = async <T extends { readonly acknowledged: string }>(write: () => Promise<T>): Promise<T> =>
-    (await until('a write is replicated', PATIENCE_MS, write, ({ acknowledged }) => acknowledged === 'replicated')).value;
+    (await until('a write is replicated', write, ({ acknowledged }) => acknowledged === 'replicated')).value;
 
-  await t.test(`right after an acknowledgement, ${ROUNDS} times: nothing that was replicated is lost`, { timeout: TEST_MS }, async (t: Test) => {
+  await t.test(`right after an acknowledgement, ${ROUNDS} times: nothing that was replicated is lost`, async (t: Test) => {
     const made = new Map<string, string>();
     const backMs: number[] = [];
     for (let round = 1; round <= ROUNDS; round++) {
@@ -64,28 +62,28 @@ t.test('three hosts whose disks are lost', { skip: skip || programMissing(), tim
         return [...lost.map(([, name]) => name), ...(stars[0] === song ? [] : [`star ${round}`])];
       };
       for (const other of others) {
-        await until(`${other.host.name} has what was replicated in round ${round}`, PATIENCE_MS, () => has(other), (missing) => missing.length === 0);
+        await until(`${other.host.name} has what was replicated in round ${round}`, () => has(other), (missing) => missing.length === 0);
       }
       const began = performance.now();
       peers[victim.number - 1] = await start(victim);
-      await until(`${victim.name} has it again`, PATIENCE_MS, () => has(api), (missing) => missing.length === 0);
-      await until(`${victim.name} finds all songs`, PATIENCE_MS, () => api.songs(), (found) => found.length === songs.length);
+      await until(`${victim.name} has it again`, () => has(api), (missing) => missing.length === 0);
+      await until(`${victim.name} finds all songs`, () => api.songs(), (found) => found.length === songs.length);
       const { id } = await api.status().then((status) => status.peer);
       // what it copies of the others' songs meanwhile is not asked for
       const isHeld = ({ title, providers }: Song): boolean => title.endsWith(` of ${victim.name}`) && providers.includes(id);
       const held = async (): Promise<number> => (await others[0].catalog()).filter(isHeld).length;
-      await until(`the songs of ${victim.name} are known to be on the new peer`, PATIENCE_MS, held, (count) => count === MUSIC.each);
+      await until(`the songs of ${victim.name} are known to be on the new peer`, held, (count) => count === MUSIC.each);
       backMs.push(performance.now() - began);
     }
     backMs.sort((a, b) => a - b);
     t.comment(`whole again ${Math.round(backMs[backMs.length >> 1] as number)} ms (median) to ${Math.round(backMs.at(-1) as number)} ms after the start`);
-    t.comment(`one digest after ${await sameDigest(apis, PATIENCE_MS)} ms`);
+    t.comment(`one digest after ${await sameDigest(apis)} ms`);
     const view = await claimSameView(t, apis, Array.from({ length: ROUNDS }, (_, i) => `ana${i + 1}`));
     t.same([...made.keys()].filter((id) => !view.playlists.some((playlist) => playlist.id === id && playlist.items.length === 1)), [], 'all playlists are there, with their songs');
     t.equal(Object.values(view.stars).flat().length, ROUNDS, 'and all stars');
   });
 
-  await t.test('of which only the database is gone: the machine stays who it is, and gets back what it wrote', { timeout: TEST_MS }, async (t: Test) => {
+  await t.test('of which only the database is gone: the machine stays who it is, and gets back what it wrote', async (t: Test) => {
     const [first] = apis;
     const [peer] = peers as [Peer];
     let attempts = 0;
@@ -93,17 +91,17 @@ t.test('three hosts whose disks are lost', { skip: skip || programMissing(), tim
       attempts += 1;
       return first.post<{ id: string; acknowledged: string }>('/api/playlists', { profile: 'ben', name: `Mine ${attempts}`, songs: [songs[0]] });
     });
-    await sameDigest(apis, PATIENCE_MS);
+    await sameDigest(apis);
     await peer.process.kill('SIGKILL');
     rmSync(join(peer.data, 'db'), { recursive: true });
     const back = await start(peer.host);
     peers[0] = back;
     t.equal(back.id, peer.id);
-    const { operations } = await back.process.event('returned', PATIENCE_MS);
+    const { operations } = await back.process.event('returned');
     t.ok(Number(operations) > 0, `it says that ${operations} changes came back`);
-    t.comment(`one digest after ${await sameDigest(apis, PATIENCE_MS)} ms`);
+    t.comment(`one digest after ${await sameDigest(apis)} ms`);
     t.ok((await viewOf(first, [])).playlists.some((playlist) => playlist.id === id));
-    await until('its songs are its own again', PATIENCE_MS, async () => (await first.status()).catalog.ownSongs, (own) => own === MUSIC.each);
+    await until('its songs are its own again', async () => (await first.status()).catalog.ownSongs, (own) => own === MUSIC.each);
     await claimSameView(t, apis, ['ben']);
   });
 });

@@ -11,7 +11,7 @@ import { Api } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { PATIENCE_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -124,8 +124,7 @@ const idsIn = (answer: Answer): readonly string[] =>
     ? [...answer.bytes.toString().matchAll(/"(?:so|al|ar|pl|co)-[0-9a-z]+"/g)].map(([id]) => id)
     : [sha256(answer.bytes)];
 
-t.setTimeout(TEST_MS);
-t.test('music apps on three machines', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('music apps on three machines', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'music-apps', hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, , hall] = lab.hosts as [Host, Host, Host];
@@ -145,7 +144,6 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
   const safe = (): Promise<unknown> =>
     until(
       'each song is on all machines',
-      PATIENCE_MS,
       () => Promise.all(apis.map((api) => api.status())),
       (all) =>
         all.every(
@@ -178,7 +176,6 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
   const gateway = async (): Promise<Host> => {
     const { value } = await until(
       'there is a gateway',
-      PATIENCE_MS,
       async () => {
         for (const host of lab.hosts) {
           const status = await (await Api.open(host)).status().catch(() => undefined);
@@ -196,29 +193,25 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
   for (const [app, sequence] of Object.entries(SEQUENCES).filter(([app]) =>
     effort({ short: SHORT.includes(app), long: true }),
   )) {
-    await t.test(
-      `${app} goes on while the machine that it asks is killed between any two calls`,
-      { timeout: TEST_MS },
-      async (t) => {
-        const known: Record<string, string> = {};
-        const fill = (parameters: Parameters = {}): Parameters =>
-          Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, known[value as string] ?? value]));
-        for (const [name, parameters] of sequence) {
-          const calm = await call(await Api.open(await gateway()), password, name, fill(parameters));
-          const killed = await gateway();
-          await peers.get(killed)?.process.kill('SIGKILL');
-          const after = await call(await Api.open(await gateway()), password, name, fill(parameters));
-          t.equal(after.status, 200, name);
-          if (after.type.includes('json')) t.equal(jsonOf(after).status, 'ok', name);
-          t.same(idsIn(after), idsIn(calm), `${name}: the same ids`);
-          const text = after.type.includes('json') ? after.bytes.toString() : '';
-          known['$album'] ??= /"id":"(al-[^"]+)"/.exec(text)?.[1] as string;
-          known['$cover'] ??= /"coverArt":"([^"]+)"/.exec(text)?.[1] as string;
-          known['$song'] ??= /"id":"(so-[^"]+)"/.exec(text)?.[1] as string;
-          peers.set(killed, await start(killed));
-        }
-      },
-    );
+    await t.test(`${app} goes on while the machine that it asks is killed between any two calls`, async (t) => {
+      const known: Record<string, string> = {};
+      const fill = (parameters: Parameters = {}): Parameters =>
+        Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, known[value as string] ?? value]));
+      for (const [name, parameters] of sequence) {
+        const calm = await call(await Api.open(await gateway()), password, name, fill(parameters));
+        const killed = await gateway();
+        await peers.get(killed)?.process.kill('SIGKILL');
+        const after = await call(await Api.open(await gateway()), password, name, fill(parameters));
+        t.equal(after.status, 200, name);
+        if (after.type.includes('json')) t.equal(jsonOf(after).status, 'ok', name);
+        t.same(idsIn(after), idsIn(calm), `${name}: the same ids`);
+        const text = after.type.includes('json') ? after.bytes.toString() : '';
+        known['$album'] ??= /"id":"(al-[^"]+)"/.exec(text)?.[1] as string;
+        known['$cover'] ??= /"coverArt":"([^"]+)"/.exec(text)?.[1] as string;
+        known['$song'] ??= /"id":"(so-[^"]+)"/.exec(text)?.[1] as string;
+        peers.set(killed, await start(killed));
+      }
+    });
   }
 
   await t.test('two sides of a cut network edit one playlist, star, rate and play', async (t) => {
@@ -237,7 +230,6 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
       ((await ask(api, 'getPlaylist', { id: playlist.id })).playlist?.entry ?? []).map(({ id }: { id: string }) => id);
     await until(
       'the playlist is on both sides',
-      PATIENCE_MS,
       () => entries(third),
       ({ length }) => length === 2,
     );
@@ -261,7 +253,6 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
     });
     const { value } = await until(
       'all show the same',
-      PATIENCE_MS,
       () => Promise.all(apis.map(view)),
       (views) => {
         const [one, ...others] = views.map((each) => JSON.stringify(each));

@@ -10,8 +10,6 @@ import { destinationsIn } from '../pcap.ts';
 import { command, programMissing, search, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const PATIENCE_MS = 120_000;
-const TEST_MS = 900_000;
 const ROUTER = '192.168.1.1';
 const COMPUTER = '192.168.1.10';
 /** A public address, which the lab gives to the router. Only the test itself sends to it. */
@@ -22,58 +20,50 @@ const DNS_PORT = 53;
 const outsideDestinations = (file: string): string[] =>
   destinationsIn(file).filter((to) => !/^(192\.168\.1|224|239|255)\./.test(to) || to.endsWith(`:${DNS_PORT}`));
 
-t.setTimeout(TEST_MS);
-t.test(
-  'nothing is sent to the internet',
-  { skip: skip || programMissing() || Lab.rawFrames(), timeout: TEST_MS },
-  async (t) => {
-    const lab = await Lab.create({ name: 'no-internet', hosts: 2 });
-    t.teardown(() => lab.close());
-    const [router, host] = lab.hosts as [Host, Host];
-    await lab.move(router, { lan: 'home', address: `${ROUTER}/24` });
-    await router.run('ip', ['address', 'add', `${MARKER}/32`, 'dev', 'eth0']);
-    await lab.move(host, { lan: 'home', address: `${COMPUTER}/24`, router: ROUTER });
-    generate([host], { each: 2, soundBytes: 100_000 });
-    const file = join(lab.directory, 'computer.pcap');
-    const endCapture = await lab.capture(host, file);
+t.test('nothing is sent to the internet', { skip: skip || programMissing() || Lab.rawFrames() }, async (t) => {
+  const lab = await Lab.create({ name: 'no-internet', hosts: 2 });
+  t.teardown(() => lab.close());
+  const [router, host] = lab.hosts as [Host, Host];
+  await lab.move(router, { lan: 'home', address: `${ROUTER}/24` });
+  await router.run('ip', ['address', 'add', `${MARKER}/32`, 'dev', 'eth0']);
+  await lab.move(host, { lan: 'home', address: `${COMPUTER}/24`, router: ROUTER });
+  generate([host], { each: 2, soundBytes: 100_000 });
+  const file = join(lab.directory, 'computer.pcap');
+  const endCapture = await lab.capture(host, file);
 
-    const peer = await startPeer(host, { folders: [musicFolder(host)] });
-    await until(
-      'the songs are scanned',
-      PATIENCE_MS,
-      () => search(peer),
-      ({ length }) => length === 2,
-    );
-    const { value: password } = await until(
-      'there is an app password',
-      PATIENCE_MS,
-      async () => (await status(peer)).network.appPassword,
-      Boolean,
-    );
-    const api = await Api.open(host);
-    const rest = async (call: string, query: string): Promise<any> => {
-      const response = (await api.get<any>(`/rest/${call}?f=json&u=Anna&p=${password}&${query}`))['subsonic-response'];
-      t.equal(response.status, 'ok', call);
-      return response;
-    };
-    const [song] = (await rest('search3', 'query=')).searchResult3.song;
-    await rest('getArtistInfo2', `id=${song.artistId}`);
-    await rest('getAlbumInfo2', `id=${song.albumId}`);
-    for (const call of ['getLyricsBySongId', 'getSimilarSongs', 'scrobble', 'star']) await rest(call, `id=${song.id}`);
-    await command(peer, ['doctor']);
-    await peer.process.kill('SIGTERM');
+  const peer = await startPeer(host, { folders: [musicFolder(host)] });
+  await until(
+    'the songs are scanned',
+    () => search(peer),
+    ({ length }) => length === 2,
+  );
+  const { value: password } = await until(
+    'there is an app password',
+    async () => (await status(peer)).network.appPassword,
+    Boolean,
+  );
+  const api = await Api.open(host);
+  const rest = async (call: string, query: string): Promise<any> => {
+    const response = (await api.get<any>(`/rest/${call}?f=json&u=Anna&p=${password}&${query}`))['subsonic-response'];
+    t.equal(response.status, 'ok', call);
+    return response;
+  };
+  const [song] = (await rest('search3', 'query=')).searchResult3.song;
+  await rest('getArtistInfo2', `id=${song.artistId}`);
+  await rest('getAlbumInfo2', `id=${song.albumId}`);
+  for (const call of ['getLyricsBySongId', 'getSimilarSongs', 'scrobble', 'star']) await rest(call, `id=${song.id}`);
+  await command(peer, ['doctor']);
+  await peer.process.kill('SIGTERM');
 
-    // The last packet shows that the capture is complete, and that it would have noticed others.
-    const send = `const socket = require('node:dgram').createSocket('udp4'); socket.send('', 9, '${MARKER}', () => socket.close())`;
-    await host.run(process.execPath, ['-e', send]);
-    const marker = `${MARKER}:9`;
-    await until(
-      'the marker is recorded',
-      PATIENCE_MS,
-      () => outsideDestinations(file),
-      (all) => all.includes(marker),
-    );
-    await endCapture();
-    t.strictSame(outsideDestinations(file), [marker]);
-  },
-);
+  // The last packet shows that the capture is complete, and that it would have noticed others.
+  const send = `const socket = require('node:dgram').createSocket('udp4'); socket.send('', 9, '${MARKER}', () => socket.close())`;
+  await host.run(process.execPath, ['-e', send]);
+  const marker = `${MARKER}:9`;
+  await until(
+    'the marker is recorded',
+    () => outsideDestinations(file),
+    (all) => all.includes(marker),
+  );
+  await endCapture();
+  t.strictSame(outsideDestinations(file), [marker]);
+});

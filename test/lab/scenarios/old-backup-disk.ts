@@ -8,16 +8,14 @@ import { FIFTH, releasedMissing, releasedProgram } from '../../fixtures/released
 import { settled } from '../../fixtures/settled.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder, sha256 } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, fetchOriginal, programMissing, search, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
 const USB = '/run/usb';
 
-t.setTimeout(TEST_MS);
 t.test(
   `a ${FIFTH} disk that is 90% full converts, with deleted songs, user data and songs that exist only as copies`,
-  { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS },
+  { skip: skip || programMissing() || releasedMissing() },
   async (t) => {
     const lab = await Lab.create({ name: 'old-backup-disk', hosts: 2 });
     t.teardown(() => lab.close());
@@ -39,7 +37,6 @@ t.test(
     const oldShows = (args: string[], text: RegExp) =>
       until(
         `${args[0]} shows ${text}`,
-        PATIENCE_MS,
         () => runOld(...args).catch(String),
         (out) => text.test(String(out)),
       );
@@ -73,7 +70,6 @@ t.test(
     await shell(`mount --bind /run/disk ${USB}`);
     await until(
       'the old folder has gone',
-      PATIENCE_MS,
       () => shell(`ls ${USB}`),
       (names) => names === 'spotify-peer backup',
     );

@@ -9,11 +9,9 @@ import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { shown } from '../party.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
-t.setTimeout(TEST_MS);
 t.test('both sides of a cut add songs and vote', { skip: skip || programMissing() }, async (t: Test) => {
   const lab = await Lab.create({ name: 'party-cut', hosts: 2 });
   t.teardown(() => lab.close());
@@ -30,12 +28,7 @@ t.test('both sides of a cut add songs and vote', { skip: skip || programMissing(
   for (const host of lab.hosts) await startPeer(host, { folders: [musicFolder(host)] });
   const [here, there] = (await Promise.all([one, other].map((host) => Api.open(host)))) as [Api, Api];
   const songs = (): Promise<{ readonly songs: readonly SongJson[] }> => here.get('/api/search?q=');
-  const { value: found } = await until(
-    'songs are known',
-    PATIENCE_MS,
-    songs,
-    (now) => now.songs.length === titles.length,
-  );
+  const { value: found } = await until('songs are known', songs, (now) => now.songs.length === titles.length);
   const idOf = (title: string): string => found.songs.find((song) => song.title === title)?.id ?? '';
   const post = (api: Api, what: string, profile: string, title: string): Promise<unknown> =>
     api.post(
@@ -46,7 +39,6 @@ t.test('both sides of a cut add songs and vote', { skip: skip || programMissing(
   const becomes = (api: Api, what: string): Promise<unknown> =>
     until(
       `it becomes ${what}`,
-      PATIENCE_MS,
       () => shown(api),
       (now) => now === what,
     );

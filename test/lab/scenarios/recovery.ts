@@ -8,7 +8,6 @@ import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, dataOf, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -16,12 +15,10 @@ const SONGS = effort({ short: 60, long: 2_000 });
 /** In songs of 1 MB, of which nine fit into the cache. */
 const LIBRARY_MB = effort({ short: 50, long: 200 });
 const MISSING = LIBRARY_MB - 9;
-const OPTIONS = { skip: skip || programMissing(), timeout: TEST_MS };
+const OPTIONS = { skip: skip || programMissing() };
 
 const start = (host: Host, args: readonly string[] = []): Promise<Peer> =>
   startPeer(host, { folders: [musicFolder(host)], args });
-
-t.setTimeout(TEST_MS);
 
 t.test(
   `one command restores the ${SONGS} songs of a wiped computer, though another is killed meanwhile`,
@@ -32,12 +29,11 @@ t.test(
     const [wiped] = lab.hosts as [Host];
     const originals = generate([wiped], { each: SONGS, soundBytes: effort({ short: 100_000, long: 20_000 }) });
     const [first, second, third] = (await Promise.all(lab.hosts.map((host) => start(host)))) as [Peer, Peer, Peer];
-    await meet([first, second, third], PATIENCE_MS);
+    await meet([first, second, third]);
     const api = await apiOf(second);
     await api.post('/api/network/set', { copies: 3 });
     await until(
       'every song is on three computers',
-      PATIENCE_MS,
       () => api.status(),
       ({ copies }) => copies?.songs[3] === SONGS,
     );
@@ -53,13 +49,12 @@ t.test(
     const freshApi = await apiOf(fresh);
     await until(
       'it knows the copies',
-      PATIENCE_MS,
       () => status(fresh),
       ({ copies }) => copies?.songs[2] === SONGS,
     );
-    const restoring = command(fresh, ['restore', '--computer', wiped.name, '--to', musicFolder(wiped)], PATIENCE_MS);
+    const restoring = command(fresh, ['restore', '--computer', wiped.name, '--to', musicFolder(wiped)]);
     const progress = (): Promise<RestoreJson | null> => freshApi.get('/api/restore');
-    await until('the restore has begun', PATIENCE_MS, progress, (now) => (now?.restored ?? 0) > 10);
+    await until('the restore has begun', progress, (now) => (now?.restored ?? 0) > 10);
     await third.process.kill('SIGKILL');
     t.equal((await progress())?.state, 'running');
     await lab.rate(wiped, 'off');
@@ -71,7 +66,6 @@ t.test(
 
     await until(
       'the files are shared again',
-      PATIENCE_MS,
       () => status(fresh),
       ({ catalog }) => catalog.ownSongs === SONGS,
     );
@@ -99,7 +93,6 @@ t.test(
     for (const peer of peers) {
       await until(
         'the cache is full',
-        PATIENCE_MS,
         () => status(peer),
         ({ copies }) => copies?.protected === 9 && copies.shortfall?.songs === MISSING,
       );
@@ -114,7 +107,7 @@ t.test(
         );
         t.notMatch(stdout, 'to copy');
       }
-      t.match(await peer.process.event('shortfall', PATIENCE_MS), { computers: [{ name: 'h2' }] });
+      t.match(await peer.process.event('shortfall'), { computers: [{ name: 'h2' }] });
     }
   },
 );

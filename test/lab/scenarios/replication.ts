@@ -13,7 +13,6 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { fill, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { Person, PROFILES } from '../people.ts';
 import { broken, contradictions, predict, shown } from '../predict.ts';
@@ -111,18 +110,17 @@ const COMPLAINT = /"event":"(liar|leap|cloned|apart|store-salvaged)"|Error:|^\s+
 const complaints = (peers: readonly Peer[]): string[] =>
   peers.flatMap(({ name, process }) => process.lines().filter((line) => COMPLAINT.test(line)).map((line) => `${name}: ${line}`));
 
-t.setTimeout(TEST_MS);
 const CLAIM = `${HOSTS} hosts with ${SONGS_EACH} songs each, of which people make playlists while machines and networks fail`;
-t.test(CLAIM, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
+t.test(CLAIM, { skip: skip || programMissing() }, async (t: Test) => {
   const random = seeded(t);
   const lab = await Lab.create({ name: 'replication', hosts: HOSTS });
   t.teardown(() => lab.close());
   fill(lab.hosts, SONGS_EACH);
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })));
   const apis = (await Promise.all(lab.hosts.map((host) => Api.open(host)))) as [Api, ...Api[]];
-  await meet(peers, PATIENCE_MS);
+  await meet(peers);
   const known = (): Promise<number[]> => Promise.all(apis.map(async (api) => (await api.status()).catalog.songs));
-  const whole = await until('everybody knows all songs', PATIENCE_MS, known, (songs) => songs.every((count) => count === HOSTS * SONGS_EACH));
+  const whole = await until('everybody knows all songs', known, (songs) => songs.every((count) => count === HOSTS * SONGS_EACH));
   t.comment(`all songs are known everywhere ${whole.ms} ms after the peers met`);
 
   const songs = await apis[0].songs();
@@ -140,7 +138,7 @@ t.test(CLAIM, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Te
   const [refused, unanswered] = [sum((person) => person.refused), sum((person) => person.unanswered)];
   t.comment(`writes: ${replicated} replicated, ${localOnly} local only, ${refused} refused, ${unanswered} unanswered`);
 
-  await sameDigest(apis, PATIENCE_MS);
+  await sameDigest(apis);
   const equalMs = Math.round(performance.now() - over);
   t.comment(`one digest ${equalMs} ms after everything was healed and started again`);
   const view = await claimSameView(t, apis, PROFILES);

@@ -1,11 +1,9 @@
 // The diagnostic commands in a house that rests, where computers are only heard every four seconds.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
-import { ACTIVE_FOR_MS } from '../../../lib/pace.ts';
 import { examine, idsOf } from '../doctor.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -19,17 +17,16 @@ const DROP_INCOMING = `table inet firewall {
 
 const paceOf = async (peer: Peer): Promise<string | undefined> => (await status(peer)).network.pace;
 
-t.setTimeout(TEST_MS);
-t.test('a resting house shows only real faults', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a resting house shows only real faults', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'resting', hosts: 3 });
   t.teardown(() => lab.close());
   const firewalled = lab.hosts[2] as Host;
   await firewalled.run('nft', ['-f', '-'], DROP_INCOMING);
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
   const [first, second, deaf] = peers as [Peer, Peer, Peer];
-  await meet([first, second], PATIENCE_MS);
+  await meet([first, second]);
   const paces = (): Promise<(string | undefined)[]> => Promise.all(peers.map(paceOf));
-  await until('all computers rest', ACTIVE_FOR_MS + PATIENCE_MS, paces, (all) => !all.includes('active'));
+  await until('all computers rest', paces, (all) => !all.includes('active'));
 
   for (const peer of [first, second]) {
     const { findings } = await examine(peer);

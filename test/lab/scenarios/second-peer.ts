@@ -5,13 +5,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { Lab } from '../lab.ts';
-import { PATIENCE_MS } from '../patience.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 200_000;
-
-t.setTimeout(TEST_MS);
-t.test("a second peer's advice makes only its own house private", { skip, timeout: TEST_MS }, async (t) => {
+t.test("a second peer's advice makes only its own house private", { skip }, async (t) => {
   const lab = await Lab.create({ name: 'second-peer', hosts: 1 });
   t.teardown(() => lab.close());
   const host = lab.host(1);
@@ -25,7 +21,7 @@ t.test("a second peer's advice makes only its own house private", { skip, timeou
   async function start(name: string, options: string): Promise<string> {
     const peer = host.spawn('sh', ['-c', `cd && exec spotify-peer start ${options}`], { name, env });
     const advice = (): string => /to make it private, run: (.+)/.exec(peer.lines().join('\n'))?.[1] ?? '';
-    await until(`${name} has started`, PATIENCE_MS, advice, Boolean);
+    await until(`${name} has started`, advice, Boolean);
     return advice();
   }
 

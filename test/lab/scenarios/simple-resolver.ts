@@ -4,12 +4,10 @@ import { extname, join } from 'node:path';
 import t from 'tap';
 import { avahiMissing, startAvahi } from '../avahi.ts';
 import { type Host, Lab } from '../lab.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 
 const beside = (name: string): string => join(import.meta.dirname, `../${name}${extname(import.meta.filename)}`);
 const MDNS = '224.0.0.251';
 
-t.setTimeout(TEST_MS);
 t.test(
   'a phone finds a peer by name at the address of its own link, and the host by its own responder',
   { skip: skip || avahiMissing() },
@@ -24,12 +22,9 @@ t.test(
     );
     await startAvahi(house);
     const holder = house.spawn(process.execPath, [beside('name-holder'), 'home', 'a', ''], { name: 'holder' });
-    await holder.event('ready', PATIENCE_MS);
+    await holder.event('ready');
     const ask = async (name: string, address: string): Promise<unknown> =>
-      JSON.parse(
-        (await phone.exec(process.execPath, [beside('ask-plainly'), name, address], { timeoutMs: PATIENCE_MS }))
-          .stdout || 'null',
-      );
+      JSON.parse((await phone.exec(process.execPath, [beside('ask-plainly'), name, address])).stdout || 'null');
     const answer = (name: string, address: string): object => ({
       id: 4711,
       questions: [{ name, type: 'A', class: 'IN' }],

@@ -3,7 +3,6 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import t, { type Test } from 'tap';
 import { describe, jumpsOf, songsOf } from '../coded-album.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, programMissing } from '../peers.ts';
 import { RENDERER_PORT, rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
@@ -15,9 +14,8 @@ const BROKEN_RENDERER = `
     .createServer((_, response) => response.setHeader('content-type', 'text/xml').end('<s:Envelope><s:Body><a <<&'))
     .listen(${RENDERER_PORT});`;
 
-t.setTimeout(TEST_MS);
 const missing = skip || programMissing() || rendererMissing('gmediarender');
-t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) => {
+t.test('a renderer that fails', { skip: missing }, async (t) => {
   const house = await SpeakerHouse.open({
     name: 'speaker-faults',
     kinds: ['gmediarender', 'gmediarender'],
@@ -31,31 +29,31 @@ t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) =
   const problem = async (): Promise<string> => (await faulty.device())?.problem ?? '';
 
   const isReported = async (t: Test, message: RegExp): Promise<void> => {
-    const { value } = await until('the problem is reported', PATIENCE_MS, problem, (text) => message.test(text));
+    const { value } = await until('the problem is reported', problem, (text) => message.test(text));
     t.pass(value);
     await faulty.queueBecomes('the queue no longer claims to be playing', ({ playing }) => !playing);
   };
   const recovers = async (t: Test): Promise<void> => {
     await faulty.play(2);
-    await until('the message is gone', PATIENCE_MS, problem, (text) => text === '');
+    await until('the message is gone', problem, (text) => text === '');
     t.pass('it plays again once it is back');
   };
 
-  await t.test('because it hangs', { timeout: TEST_MS }, async (t) => {
+  await t.test('because it hangs', async (t) => {
     process.kill(renderer.process.pid, 'SIGSTOP');
     await isReported(t, /respond|reach|not on the network/);
     process.kill(renderer.process.pid, 'SIGCONT');
     await recovers(t);
   });
 
-  await t.test('because it is switched off', { timeout: TEST_MS }, async (t) => {
+  await t.test('because it is switched off', async (t) => {
     await renderer.process.kill('SIGKILL');
     await isReported(t, /respond|reach|not on the network/);
     await renderer.switchOn();
     await recovers(t);
   });
 
-  await t.test('because it sends broken XML', { timeout: TEST_MS }, async (t) => {
+  await t.test('because it sends broken XML', async (t) => {
     await renderer.process.kill('SIGKILL');
     const mock = renderer.host.spawn(process.execPath, ['-e', BROKEN_RENDERER], { name: 'broken' });
     await isReported(t, /invalid response/);
@@ -64,28 +62,24 @@ t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) =
     await recovers(t);
   });
 
-  await t.test('disturbs nothing else', { timeout: TEST_MS }, async (t) => {
+  await t.test('disturbs nothing else', async (t) => {
     await healthy.renderer.stillPlays();
     const passages = healthy.renderer.transcript.passages(sinceMs);
     t.comment(describe(passages));
     t.same(jumpsOf(passages), [], 'the other speaker played on');
     t.equal(songsOf(passages)[0], 1);
     t.notOk((await healthy.device())?.problem, 'and has no message');
-    await meet(house.peers, PATIENCE_MS);
+    await meet(house.peers);
     t.notOk(
       house.peers.some(({ process }) => process.ended),
       'all computers are still running',
     );
   });
 
-  await t.test(
-    'and on a LAN that is no longer trusted, speakers stop and are not listed',
-    { timeout: TEST_MS },
-    async (t) => {
-      for (const peer of house.peers) t.equal((await command(peer, ['house', 'untrust'])).code, 0);
-      await healthy.queueBecomes('the music has stopped', ({ playing }) => !playing);
-      const listed = (): Promise<unknown[]> => Promise.all([faulty.device(), healthy.device()]);
-      await until('none is listed', PATIENCE_MS, listed, (devices) => !devices.some(Boolean));
-    },
-  );
+  await t.test('and on a LAN that is no longer trusted, speakers stop and are not listed', async (t) => {
+    for (const peer of house.peers) t.equal((await command(peer, ['house', 'untrust'])).code, 0);
+    await healthy.queueBecomes('the music has stopped', ({ playing }) => !playing);
+    const listed = (): Promise<unknown[]> => Promise.all([faulty.device(), healthy.device()]);
+    await until('none is listed', listed, (devices) => !devices.some(Boolean));
+  });
 });

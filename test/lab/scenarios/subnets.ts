@@ -6,12 +6,10 @@ import t from 'tap';
 import { startPrivatePeer } from '../homes.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-t.setTimeout(TEST_MS);
-const options = { skip: skip || programMissing() || Lab.rawFrames(), timeout: TEST_MS };
+const options = { skip: skip || programMissing() || Lab.rawFrames() };
 t.test('two subnets of one home exchange copies, unless the link between them is slow', options, async (t) => {
   const lab = await Lab.create({ name: 'subnets', hosts: 3 });
   t.teardown(() => lab.close());
@@ -36,7 +34,6 @@ t.test('two subnets of one home exchange copies, unless the link between them is
   const laptop = await startLaptop();
   await until(
     'the link is found slow',
-    PATIENCE_MS,
     () => copiesOn(desktop),
     (copies) => copies?.elsewhere?.[0]?.link === 'slow' && copies.songs['1'] === 2,
   );
@@ -50,7 +47,6 @@ t.test('two subnets of one home exchange copies, unless the link between them is
   for (const peer of [desktop, restarted]) {
     const { value } = await until(
       'both songs are protected',
-      PATIENCE_MS,
       () => status(peer),
       ({ copies }) => copies?.protected === 2,
     );

@@ -9,7 +9,7 @@ import { holdersAmong, nameLeadsTo, namesOf } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { PATIENCE_MS } from '../patience.ts';
 import { command, fetchOriginal, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -40,8 +40,7 @@ async function run(peer: Peer, argv: readonly string[]): Promise<void> {
   if (code !== 0) throw new Error(`${peer.name}: ${argv.join(' ')}: ${stderr}`);
 }
 
-t.setTimeout(TEST_MS);
-const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
+const options = { skip: skip || programMissing() || Sites.missing() };
 t.test('a laptop leaves home and comes back', options, async (t) => {
   const sites = await Sites.create({
     name: 'travelling-laptop',
@@ -57,10 +56,10 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
   const atHome: [Peer, Peer] = await Promise.all([start(attic), start(hall)]);
   await run(atHome[0], ['house', 'close', '--passphrase', ...PASSPHRASE]);
   await run(atHome[1], ['house', 'join', ...PASSPHRASE]);
-  await holdersAmong(atHome, PATIENCE_MS);
+  await holdersAmong(atHome);
   let laptop = await start(portable);
   await run(laptop, ['house', 'join', ...PASSPHRASE]);
-  await meet([...atHome, laptop], PATIENCE_MS);
+  await meet([...atHome, laptop]);
 
   /** Waits until the laptop and both home computers see each other online at these addresses. @returns milliseconds */
   const linkedAt = async (addressOf: (host: Host) => string): Promise<number> => {
@@ -74,15 +73,15 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
     };
     const read = async (): Promise<string[]> =>
       (await Promise.all([wrongViews(laptop, atHome), ...atHome.map((peer) => wrongViews(peer, [laptop]))])).flat();
-    return (await until('the laptop is linked to both', PATIENCE_MS, read, ({ length }) => length === 0)).ms;
+    return (await until('the laptop is linked to both', read, ({ length }) => length === 0)).ms;
   };
   const linkedByTunnel = (): Promise<number> => linkedAt((host) => sites.tunnelAddress(host));
 
   await t.test('abroad, it reconnects to every home computer', async (t) => {
     await sites.carry(portable, hotel);
     t.pass(`reconnected after ${await linkedByTunnel()} ms`);
-    const { gateway } = await holdersAmong(atHome, PATIENCE_MS);
-    await nameLeadsTo(sites, { phone, gateway }, PATIENCE_MS);
+    const { gateway } = await holdersAmong(atHome);
+    await nameLeadsTo(sites, { phone, gateway });
     t.pass('the home has its name');
   });
 
@@ -102,7 +101,6 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
       await Promise.all(atHome.map((peer) => run(peer, ['folders', 'rescan'])));
       const { value: song } = await until(
         'the laptop knows that both home computers have the song',
-        PATIENCE_MS,
         async () => (await search(laptop)).find((song) => song.title === title),
         (song) => atHome.every(({ id }) => song?.files.some(({ providers }) => providers.includes(id))),
       );
@@ -111,7 +109,7 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
       const before = await received();
       const startedAt = performance.now();
       const playing = fetchOriginal(laptop, song?.id ?? '', { timeoutMs: PATIENCE_MS });
-      await until('the song is under way', PATIENCE_MS, received, (bytes) => bytes - before > UNDER_WAY_BYTES);
+      await until('the song is under way', received, (bytes) => bytes - before > UNDER_WAY_BYTES);
       await (how === 'killed' ? atHome[index].process.kill('SIGKILL') : sites.lab.cable(host, 'down'));
       const crossedBytes = (await received()) - before;
       const { complete, bytes } = await playing;
@@ -122,18 +120,18 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
       if (how === 'killed') atHome[index] = await start(host);
       else await sites.lab.cable(host, 'up');
       t.comment(`linked again after ${await linkedByTunnel()} ms`);
-      await meet([...atHome, laptop], PATIENCE_MS);
+      await meet([...atHome, laptop]);
     });
   }
 
   await t.test('back at home, it is nearby again and displaces nobody', async (t) => {
-    const before = await holdersAmong(atHome, PATIENCE_MS);
-    await holdersAmong([laptop], PATIENCE_MS);
+    const before = await holdersAmong(atHome);
+    await holdersAmong([laptop]);
     const linesBefore = [...atHome, laptop].map((peer) => ({ peer, count: peer.process.lines().length }));
     await sites.carry(portable, home);
     t.comment(`on the LAN after ${await linkedAt((host) => sites.lanAddress(host))} ms`);
     // Only a nearby member follows the home's coordinator.
-    const after = await holdersAmong([...atHome, laptop], PATIENCE_MS);
+    const after = await holdersAmong([...atHome, laptop]);
     const events = linesBefore.flatMap(({ peer, count }) =>
       peer.process
         .lines()
@@ -143,8 +141,8 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
     // A process that stood still for a second loses its roles, wherever the laptop is.
     if (events.some((line) => line.includes('{"event":"slept"'))) t.comment('a peer stood still, so roles may move');
     else t.same(namesOf(after), namesOf(before), 'the coordinator and the gateway are the same', { events });
-    const { gateway } = await holdersAmong([...atHome, laptop], PATIENCE_MS);
-    await nameLeadsTo(sites, { phone, gateway }, PATIENCE_MS);
+    const { gateway } = await holdersAmong([...atHome, laptop]);
+    await nameLeadsTo(sites, { phone, gateway });
     t.pass('the home has its name');
   });
 });

@@ -8,7 +8,6 @@ import { type Holders, holdersAmong, nameLeadsTo, namesOf, startPrivatePeer } fr
 import type { Host } from '../lab.ts';
 import { generate } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, type Peer, programMissing, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -26,8 +25,7 @@ interface Home {
   readonly phone: Host;
 }
 
-const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
-t.setTimeout(TEST_MS);
+const options = { skip: skip || programMissing() || Sites.missing() };
 // Both tests mostly wait, so they run side by side.
 t.jobs = TESTS_AT_ONCE;
 t.test('two homes with the same subnet and addresses', options, (t) => testTwoHomes(t, '192.168.1'));
@@ -45,7 +43,7 @@ async function declaredDead(observer: Home, other: Home): Promise<void> {
       .flatMap(({ members }) => members)
       .filter(({ id }) => other.peers.some((peer) => peer.id === id))
       .map(({ state }) => state);
-  await until('the other home is offline', PATIENCE_MS, states, (all) => all.every((state) => state === 'dead'));
+  await until('the other home is offline', states, (all) => all.every((state) => state === 'dead'));
 }
 
 async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
@@ -56,17 +54,17 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
   t.teardown(() => sites.close());
   const [townSite, countrySite] = sites.sites as [Site, Site];
   const town = await startHome(townSite, []);
-  await holdersAmong(town.peers, PATIENCE_MS);
+  await holdersAmong(town.peers);
   // One computer is told one address, and the others have to find each other.
   const country = await startHome(countrySite, ['--join', sites.tunnelAddress(town.peers[0].host)]);
   const homes = [town, country];
   const everyone = homes.flatMap(({ peers }) => peers);
-  t.comment(`met after ${await meet(everyone, PATIENCE_MS)} ms`);
-  const { songs } = await agree(everyone, everyone.length, PATIENCE_MS);
+  t.comment(`met after ${await meet(everyone)} ms`);
+  const { songs } = await agree(everyone, everyone.length);
 
   const holdersWithName = async ({ peers, phone }: Home): Promise<Holders> => {
-    const holders = await holdersAmong(peers, PATIENCE_MS);
-    await nameLeadsTo(sites, { phone, gateway: holders.gateway }, PATIENCE_MS);
+    const holders = await holdersAmong(peers);
+    await nameLeadsTo(sites, { phone, gateway: holders.gateway });
     return holders;
   };
   const before = await Promise.all(homes.map(holdersWithName));
@@ -75,7 +73,7 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
   const creator = await apiOf(town.peers[0]);
   const { id } = await creator.post<{ id: string }>('/api/playlists', { profile: 'Anna', name: 'Both homes' });
   const playlists = () => Promise.all(apis.map((api) => api.playlists()));
-  await until('everyone has the playlist', PATIENCE_MS, playlists, (all) => all.every(({ length }) => length === 1));
+  await until('everyone has the playlist', playlists, (all) => all.every(({ length }) => length === 1));
 
   const added: string[] = [];
   const addSong = async ({ peers }: Home, round: number): Promise<void> => {
@@ -91,20 +89,19 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
     ]);
     await Promise.all(homes.map(holdersWithName));
     await sites.restore(countrySite);
-    if (cut === 'until dead') t.comment(`met again after ${await meet(everyone, PATIENCE_MS)} ms`);
+    if (cut === 'until dead') t.comment(`met again after ${await meet(everyone)} ms`);
     await sleep(BETWEEN_CUTS_MS);
   }
 
   const { value: orders, ms } = await until(
     'everyone has the edits of both homes',
-    PATIENCE_MS,
     () => Promise.all(apis.map(async (api) => (await api.playlist(id)).items.map((item) => item.id))),
     (all) => all.every(({ length }) => length === 2 * CUTS.length),
   );
   t.comment(`merged ${ms + BETWEEN_CUTS_MS} ms after the last cut`);
   t.same(orders[0]?.toSorted(), added.toSorted(), 'the playlist has the songs that both homes added');
   t.equal(new Set(orders.map(String)).size, 1, 'in the same order everywhere');
-  await meet(everyone, PATIENCE_MS);
+  await meet(everyone);
   const after = await Promise.all(homes.map(holdersWithName));
   t.same(after.map(namesOf), before.map(namesOf), 'each home has kept its own coordinator and gateway');
 
@@ -121,11 +118,10 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
     await sites.lab.cable(gateway.host, 'down');
     const { ms } = await until(
       `${successor.name} becomes the gateway`,
-      PATIENCE_MS,
       async () => (await status(successor)).roles.gateway,
       (holder) => holder === successor.id,
     );
-    await nameLeadsTo(sites, { phone, gateway: successor }, PATIENCE_MS);
+    await nameLeadsTo(sites, { phone, gateway: successor });
     t.pass(`${successor.name} took over ${ms} ms after ${gateway.name} was unplugged`);
   };
   for (const [index, home] of homes.entries()) await failOver(home, index);

@@ -5,11 +5,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { type Host, Lab } from '../lab.ts';
-import { TEST_MS } from '../patience.ts';
 import { apiOf, command, dataOf, programMissing, startPeer, status } from '../peers.ts';
 
-t.setTimeout(TEST_MS);
-t.test('a laptop on unfamiliar networks', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+t.test('a laptop on unfamiliar networks', { skip: skip || programMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'untrusted-networks', hosts: 2 });
   t.teardown(() => lab.close());
   const [host, router] = lab.hosts as [Host, Host];

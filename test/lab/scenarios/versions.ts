@@ -22,13 +22,8 @@ import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
 const EACH = 3;
-const MEET_MS = 20_000;
-const COPIED_MS = 60_000;
-const TAKE_OVER_MS = 10_000;
-const TEST_MS = 180_000;
 
-const options = { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS };
-t.setTimeout(TEST_MS);
+const options = { skip: skip || programMissing() || releasedMissing() };
 t.test(`release ${NINTH} and the current version share one network`, options, async (t) => {
   const lab = await Lab.create({ name: 'versions', hosts: 3 });
   t.teardown(() => lab.close());
@@ -39,7 +34,6 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
   const today = await start(hall, { args: ['--roles', 'music,users,recommendations'] });
   await until(
     "today's coordinates",
-    MEET_MS,
     () => status(today),
     ({ election }) => election === 'coordinating',
   );
@@ -56,8 +50,8 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
     return (await Promise.all(failures)).flat();
   };
 
-  await meet([old, today], MEET_MS);
-  await agree([old, today], 2 * EACH, MEET_MS);
+  await meet([old, today]);
+  await agree([old, today], 2 * EACH);
   t.strictSame(
     (await status(today)).members.map(({ version }) => version),
     [NINTH],
@@ -66,7 +60,6 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
   t.same([...(await wrongOn(old, originals)), ...(await wrongOn(today, originals))], [], 'each plays all songs');
   const { ms } = await until(
     'each song is on both',
-    COPIED_MS,
     () => Promise.all([old, today].map((peer) => search(peer))),
     (views) => views.every((songs) => songs.length === 2 * EACH && songs.every(({ machines }) => machines === 2)),
   );
@@ -74,16 +67,13 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
 
   const gatewayIs = async (peer: Peer, observers = [old, today]): Promise<void> => {
     const seen = (): Promise<StatusJson[]> => Promise.all(observers.map(status));
-    await until(
-      `${peer.name} is the gateway for ${observers.map(({ name }) => name).join(' and ')}`,
-      TAKE_OVER_MS,
-      seen,
-      (views) => views.every(({ roles }) => roles['gateway'] === peer.id),
+    await until(`${peer.name} is the gateway for ${observers.map(({ name }) => name).join(' and ')}`, seen, (views) =>
+      views.every(({ roles }) => roles['gateway'] === peer.id),
     );
   };
   await gatewayIs(old);
   const updatedFirst = await startPeer(porch, { folders: [] });
-  await meet([old, today, updatedFirst], MEET_MS);
+  await meet([old, today, updatedFirst]);
   await settled(await apiOf(old));
   await old.process.kill('SIGKILL');
   await gatewayIs(updatedFirst, [today, updatedFirst]);
@@ -92,7 +82,6 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
   const updated = await start(attic);
   await until(
     'its own songs are known',
-    MEET_MS,
     () => search(updated),
     ({ length }) => length === 2 * EACH,
   );

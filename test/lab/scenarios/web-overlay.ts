@@ -7,14 +7,12 @@ import t, { type Test } from 'tap';
 import { openPage } from '../browser.ts';
 import { curl } from '../curl.ts';
 import type { Host } from '../lab.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, startPeer } from '../peers.ts';
 import { nameOf, openPhoneAbroad, PHONE, phoneAbroadMissing, urlOf } from '../phone-abroad.ts';
 import { until } from '../until.ts';
 
 const noCurl = !installed('curl') && 'curl is not installed';
 
-t.setTimeout(TEST_MS);
 t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async (t: Test) => {
   const { sites, study, attic, phone, browser, peerOn, makePrivate, openWithFallback } = await openPhoneAbroad(
     t,
@@ -26,7 +24,6 @@ t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async
     const page = await openPage(browser, PHONE);
     await until(
       'the name is accepted',
-      PATIENCE_MS,
       () => page.goto(urlOf(nameOf(study))),
       (answer) => answer?.ok() === true,
     );
@@ -48,7 +45,7 @@ t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async
       const login = `authorization: Bearer ${readFileSync(join(data, 'token'), 'utf8').trim()}`;
       const ask = async (): Promise<{ url: string }[]> =>
         JSON.parse((await curl(from, `${urlOf(host)}/api/machines`, '--header', login)).body || '{}').machines ?? [];
-      const { value } = await until('all three are listed', PATIENCE_MS, ask, ({ length }) => length === 3);
+      const { value } = await until('all three are listed', ask, ({ length }) => length === 3);
       return value.slice(1).map(({ url }) => new URL(url).hostname);
     };
     t.same(

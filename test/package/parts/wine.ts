@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../lab/lab.ts';
-import { PATIENCE_MS } from './join-and-play.ts';
 
 export const windowsPath = (unix: string): string => `Z:${unix.replaceAll('/', '\\')}`;
 
@@ -18,7 +17,7 @@ export async function startWine(host: Host, scratch: string) {
   mkdirSync(prefix);
   // Wine's server outlives this command, and ends with the lab's process namespace.
   const setUp = '{ wineserver -p && wineboot -i && wine winecfg -v win10; } >/dev/null 2>&1';
-  const { code } = await host.exec('env', [...env, 'sh', '-c', setUp], { timeoutMs: PATIENCE_MS });
+  const { code } = await host.exec('env', [...env, 'sh', '-c', setUp]);
   assert.equal(code, 0, "Wine couldn't be set up");
   const users = join(prefix, 'drive_c/users');
   const home = join(

@@ -42,8 +42,7 @@ function writeNewerPackage(deb: string, file: string): void {
   execFileSync('dpkg-deb', ['--root-owner-group', '-Znone', '--build', tree, file]);
 }
 
-t.setTimeout(2 * BOOT_TIMEOUT_MS);
-t.test("the .deb's service, from installation to purge", { timeout: 2 * BOOT_TIMEOUT_MS }, async (t) => {
+t.test("the .deb's service, from installation to purge", async (t) => {
   const root = join(scratch, 'root');
   createSystem(root, {
     init: INIT,

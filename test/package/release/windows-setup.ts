@@ -10,17 +10,16 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
 import { until } from '../../lab/until.ts';
 import { fileEndingIn, unpackedFolder } from '../parts/downloads.ts';
-import { createLab, PATIENCE_MS, TEST_MS } from '../parts/join-and-play.ts';
+import { createLab } from '../parts/join-and-play.ts';
 import { startWine, windowsPath } from '../parts/wine.ts';
 
 const SETUP = fileEndingIn(join(scratch, 'dist'), '-setup.exe');
 const SONGS = { 'Heron.m4a': 'alac', 'Plover.wma': 'wmav2' };
 const RUN_KEY = 'HKCU\\Software\\Microsoft\\Windows\\CurrentVersion\\Run';
 
-const eventually = (what: string, holds: () => Promise<boolean>) => until(what, PATIENCE_MS, holds, Boolean);
+const eventually = (what: string, holds: () => Promise<boolean>) => until(what, holds, Boolean);
 
-t.setTimeout(TEST_MS);
-t.test('the setup file needs neither Node nor ffmpeg', { skip, timeout: TEST_MS }, async (t) => {
+t.test('the setup file needs neither Node nor ffmpeg', { skip }, async (t) => {
   const host = (await createLab(t)).host(1);
   const { env, prefix, home, music } = await startWine(host, scratch);
   const installed = join(home, 'AppData/Local/Programs/spotify-peer');
@@ -39,7 +38,7 @@ t.test('the setup file needs neither Node nor ffmpeg', { skip, timeout: TEST_MS 
       'wine',
       ...args,
     ];
-    const { code } = await host.exec('sh', command, { timeoutMs: PATIENCE_MS });
+    const { code } = await host.exec('sh', command);
     assert.equal(code, 0, `${args.join(' ')}: ${readFileSync(log, 'utf8')}`);
     return readFileSync(log, 'utf8');
   }
@@ -49,7 +48,7 @@ t.test('the setup file needs neither Node nor ffmpeg', { skip, timeout: TEST_MS 
       wine('cmd', '/c', 'call', windowsPath(join(folder, 'spotify-peer.cmd')), ...args);
   const run = programIn(installed);
   const get = async (path: string, ...options: string[]) =>
-    (await host.exec('curl', ['-sf', ...options, `http://127.0.0.1:${path}`], { timeoutMs: PATIENCE_MS })).stdout;
+    (await host.exec('curl', ['-sf', ...options, `http://127.0.0.1:${path}`])).stdout;
   const songs = async (): Promise<SongJson[]> => JSON.parse(await get('7700/api/search?q=Waders')).songs;
   async function uninstall(): Promise<void> {
     await wine(join(installed, 'uninstall.exe'), '/S');

@@ -4,7 +4,7 @@ import { type Network, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { CurrentNetwork, RETRY_MAX_MS } from '../../../peer/core/networks/current.ts';
 import type { Session } from '../../../peer/core/session/session.ts';
 import type { Settings } from '../../../peer/core/settings/settings.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 type Step = 'open' | 'stop' | 'reconcile';
 
@@ -77,7 +77,7 @@ t.test('a network that is the same as before, but for its key, is entered before
   await current.start();
   failing.push('reconcile b');
   await current.change(openNetwork('b'), along);
-  await until('it is told', SOON_MS, () => troubles, ({ length }) => length === 1);
+  await until('it is told', () => troubles, ({ length }) => length === 1);
   t.same([openNow, troubles], [['b'], ['reconcile b failed']]);
 });
 
@@ -111,7 +111,7 @@ t.test('a machine that is in no network tries again of itself, after longer and 
   failing.push('open b', 'open a', 'open a', 'open a');
   const startedAt = performance.now();
   await t.rejects(current.change(openNetwork('b'), along), { code: 'CLOSED' });
-  await until('it is in its network', SOON_MS, () => openNow, ([name]) => name === 'a');
+  await until('it is in its network', () => openNow, ([name]) => name === 'a');
   // the way there and the way back failed, and only the latter is waited for
   t.ok(performance.now() - startedAt >= (2 + 4 + 8) * retryMs, 'each time twice as long');
   t.same(troubles, ['open a failed', 'open a failed', 'open a failed'], 'and says why');

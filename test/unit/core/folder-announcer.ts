@@ -16,7 +16,7 @@ import { describeFile } from '../../fixtures/description.ts';
 import { librarySizesIn, shownPathsIn, valuesIn } from '../../fixtures/folder-registers.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { openReplica } from '../../fixtures/replica.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const ROOT = resolve('/home/anna/Music');
 const at = (path: string): string => join(ROOT, path);
@@ -42,7 +42,7 @@ async function announcing(t: Test, chosen: Partial<Marks>) {
     writes = 0;
     await act();
     const busy = async (): Promise<number> => (tasks.skipDelays(Infinity), tasks.busy.length);
-    await until('the announcer rests', SOON_MS, busy, (count) => count === 0);
+    await until('the announcer rests', busy, (count) => count === 0);
     return writes;
   };
   const put = (paths: readonly string[], more: Partial<KnownFile> = {}) =>

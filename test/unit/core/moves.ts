@@ -13,7 +13,7 @@ import type { Move } from '../../../storage/cache/network-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const [A, B, C] = ['a', 'b', 'c'].map(openNetwork) as [ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>];
@@ -119,7 +119,7 @@ t.test('what could not be written down is tried again of itself, until the end',
   await mkdir(join(folder, 'settings.json.new'));
   await settings.saveMoves([]);
   await rmdir(join(folder, 'settings.json.new'));
-  await until('it is written down', SOON_MS, () => Settings.open(folder), ({ moves }) => moves.length === 0);
+  await until('it is written down', () => Settings.open(folder), ({ moves }) => moves.length === 0);
   await settings.close();
 });
 

@@ -11,7 +11,7 @@ import type { KnownFile } from '../../../storage/scanner/known-files.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
-import { SOON_MS } from '../../lab/until.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 t.test('every path comes back exactly, and one in UTF-8 is left as it is', async (t) => {
   const piece = fc.oneof(
@@ -70,7 +70,7 @@ t.test(
     t.strictSame(told.splice(0).sort(), ['Björn/inside.mp3', 'Lumière.mp3', 'plain.mp3']);
 
     const renamed = new Promise<KnownFile>((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error('nobody noticed')), SOON_MS);
+      const timer = setTimeout(() => reject(new Error('nobody noticed')), PATIENCE_MS);
       tell = (file) => {
         clearTimeout(timer);
         resolve(file);

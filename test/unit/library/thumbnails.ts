@@ -12,7 +12,7 @@ import { Thumbnails, type ThumbnailsOptions } from '../../../peer/library/thumbn
 import type { ChunkLink } from '../../../peer/transport/paths.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const COVER = 'c'.repeat(32);
 const SONG = 'a'.repeat(32) as SongId;
@@ -188,7 +188,7 @@ t.test('the least recently used thumbnails go when the limit is reached, also af
   t.same(await store.read('a'), WHOLE);
   await store.keep('e', WHOLE);
   const names = async (): Promise<string> => (await readdir(folder)).sort().join('');
-  await until('one has gone', SOON_MS, names, (all) => all === 'acde');
+  await until('one has gone', names, (all) => all === 'acde');
   await store.keep('f', WHOLE);
   await store.close();
   t.equal(await names(), 'adef');

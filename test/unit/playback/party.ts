@@ -6,7 +6,7 @@ import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { PARTY_QUEUE, type WaitingSong } from '../../../peer/user-data/party.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/parts/house-in-memory.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const NAMES = ['one', 'two', 'three', 'four', 'five'];
 const [ONE, TWO, THREE, FOUR, FIVE] = NAMES.map(songNamed) as [SongId, SongId, SongId, SongId, SongId];
@@ -258,7 +258,7 @@ t.test(
     await house.party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
     await comesTo(house, TWO);
     const waiting = async (): Promise<readonly WaitingSong[]> => (await house.party.now()).waiting;
-    const { value: added } = await until('the house adds songs', SOON_MS, waiting, ({ length }) => length > 0);
+    const { value: added } = await until('the house adds songs', waiting, ({ length }) => length > 0);
     t.match(added, [{ by: '' }, { by: '' }, { by: '' }]);
     await house.remote.change(
       { who: PARTY, device: (await house.remote.queues())[0]?.device ?? PHONE },

@@ -146,7 +146,7 @@ t.test('every section of the database is in ARCHITECTURE.md, and no other', asyn
 
 t.test('`npm run bench` runs every benchmark that RESULTS.md or TESTING.md names', async (t) => {
   const pages = read('bench/RESULTS.md') + read('docs/internals/TESTING.md');
-  const named = [...pages.matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
+  const named = [...pages.matchAll(/node bench\/([\w/-]+)\.ts/g)].map(([, path]) => path);
   t.ok(named.length > 10);
   t.strictSame(named.filter((path) => !read('scripts/bench.mjs').includes(`'${path}',`)), []);
 });

@@ -11,10 +11,10 @@ import { AudioAnalysis, type AudioAnalysisOptions } from '../../../peer/recommen
 import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
+import { PATIENCE_MS } from '../../lab/patience.ts';
 
 const MACHINES = ['attic', 'kitchen', 'study'].map((name) => contentId<PeerId>(name));
 const SONGS = Array.from({ length: 30 }, (_, i) => contentId<SongId>(`song ${i}`));
-const SOON_MS = 10_000;
 
 const soundOf = (song: SongId): Sound =>
   Int16Array.from({ length: 32 }, (_, i) => Number.parseInt(song.slice(i % 30, (i % 30) + 2), 16));
@@ -82,7 +82,7 @@ function machine(t: Test, self: PeerId, house: House, options: Partial<AudioAnal
 async function until(holds: () => boolean): Promise<void> {
   const since = performance.now();
   while (!holds()) {
-    if (performance.now() - since > SOON_MS) throw new Error('not in time');
+    if (performance.now() - since > PATIENCE_MS) throw new Error('not in time');
     await pause(2);
   }
 }
@@ -145,7 +145,7 @@ t.test('work waits for music, other programs and a battery', async (t) => {
     return idle.resting;
   };
   // idle machines keep no program alive
-  const alive = setInterval(() => undefined, SOON_MS);
+  const alive = setInterval(() => undefined, PATIENCE_MS);
   t.teardown(() => clearInterval(alive));
   let isOver = false;
   const work = idle.here(signal).then(() => (isOver = true));

@@ -7,9 +7,9 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { openReplica } from '../../fixtures/replica.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
-const written = (registers: OwnRegisters) => until('all is written', SOON_MS, () => registers.isSettled, Boolean);
+const written = (registers: OwnRegisters) => until('all is written', () => registers.isSettled, Boolean);
 
 /** A computer that has just announced eight edits singly, and is holding back five more. */
 async function retagging(t: Test) {
@@ -33,7 +33,7 @@ async function retagging(t: Test) {
     await written(registers);
   }
   edit();
-  await until('the edit is held back', SOON_MS, () => clock.pendingTimers, Boolean);
+  await until('the edit is held back', () => clock.pendingTimers, Boolean);
   for (let i = 0; i < 4; i++) edit();
   t.strictSame(sizes.splice(0), [1, 1, 1, 1, 1, 1, 1, 1]);
   return { registers, clock, sizes, edit };

@@ -24,7 +24,7 @@ import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.t
 import type { OperationBatch } from '../../../storage/operation-batch.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { NETWORK, openReplica, type OpenReplica, replicaOptions, takeDelta } from '../../fixtures/replica.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 const changes = (count: number, bytes = 1) => Array.from({ length: count }, (_, i) => ({ key: `k${i}`, value: new Uint8Array(bytes) }));
@@ -202,7 +202,7 @@ t.test('a merge that release 0.9 left half done continues from the frames that i
   const reopened = await Replica.open(replicaOptions(replica.self, new OperationStore(database, 'home')));
   // The ledger takes up the merge with its first task.
   await reopened.write([{ key: 'holding/y', value: text('.') }]);
-  await until('the merge ends', SOON_MS, () => reopened.vector(origin).get(epoch), (head) => head === 10);
+  await until('the merge ends', () => reopened.vector(origin).get(epoch), (head) => head === 10);
   t.same(told((await takeDelta(reopened, origin, EMPTY_VECTOR)).operations), told(operations));
   await reopened.close();
 });

@@ -14,7 +14,7 @@ import { Streams } from '../../../peer/transport/stream/streams.ts';
 import { OLDEST_RELEASE } from '../../../peer/transport/stream/program-version.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { SOON_MS, until } from '../../lab/until.ts';
+import { until } from '../../lab/until.ts';
 
 const NOBODYS_PORT = 17_784;
 
@@ -138,7 +138,7 @@ t.test('who was connected many times over is dialled as often as who was connect
   t.ok(once.dials.length > 0);
   t.equal(room.dials.length, once.dials.length);
   for (const { fails } of room.dials) fails(new PeerError('TIMED_OUT', 'nobody answered'));
-  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await until('it is told', () => unlinked.length, Boolean);
   await room.clock.advance(DIALS_MS);
   t.equal(unlinked.length, 1);
 });
@@ -170,7 +170,7 @@ t.test('each time that all connections have closed is looked into anew, whatever
   await again();
   t.equal(room.dials.length, 2 * perFault, 'after one that was made');
   for (const { fails } of room.dials) fails(new PeerError('TIMED_OUT', 'nobody answered'));
-  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await until('it is told', () => unlinked.length, Boolean);
   await room.clock.advance(DIALS_MS);
   t.equal(unlinked.length, 1);
   await again();
@@ -214,7 +214,7 @@ t.test('a process that ends while it is still dialled is told of at once', { buf
   const called = await room.call(GREATEST, '127.0.0.1', { bootId, port });
   server.close();
   room.closed([called, called]);
-  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await until('it is told', () => unlinked.length, Boolean);
   await room.clock.advance(DIALS_MS);
   t.match(unlinked, [{ refused: true }], 'once, though nobody has answered the dials yet');
 });
@@ -225,7 +225,7 @@ t.test('whose machine refuses at once is told of at once, and not dialled any mo
   room.links.on('unlinked', (news) => unlinked.push(news));
   const peer = await room.call(GREATEST, '127.0.0.1', { dialled: true });
   room.closed([peer]);
-  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await until('it is told', () => unlinked.length, Boolean);
   await room.clock.advance(DIALS_MS);
   t.match(unlinked, [{ refused: true }]);
   t.ok(room.dials.length <= 1, 'but by the dial that began with the question');
@@ -252,7 +252,7 @@ t.test('two that lose all their connections again and again are connected after 
   const [ann, ben] = people as [(typeof people)[0], (typeof people)[0]];
   const counts = (): number[] => people.map(({ streams }) => streams.connections.size);
   const settled = async (): Promise<number[]> => {
-    await until('both are connected', SOON_MS, counts, (both) => !both.includes(0));
+    await until('both are connected', counts, (both) => !both.includes(0));
     await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
     return counts();
   };

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { settled } from '../../../fixtures/settled.ts';
-import { SOON_MS, until } from '../../../lab/until.ts';
+import { until } from '../../../lab/until.ts';
 import { action } from '../../action.ts';
 import { switchOn } from '../../actions/computers.ts';
 import { synced } from '../../checks.ts';
@@ -34,12 +34,7 @@ export const PLAYLIST_FILE_ACTIONS = {
       await rescan();
       appendFileSync(moved, `${SONGS[1]}.wav\n`);
       await rescan();
-      await until(
-        'the playlist follows its moved file',
-        SOON_MS,
-        read,
-        (now) => now.songs === songs + 1 && !now.fileProblem,
-      );
+      await until('the playlist follows its moved file', read, (now) => now.songs === songs + 1 && !now.fileProblem);
       return undefined;
     },
   }),
@@ -69,7 +64,7 @@ export const PLAYLIST_FILE_ACTIONS = {
         throw new BreachError({ rule: 'loss', text: `"${choice.playlist}" is no ordinary playlist with its songs.` });
       await switchOn(world, choice.reader);
       await synced(world);
-      await until('the playlist follows its file again', SOON_MS, read, (now) => now.isFollowing === true);
+      await until('the playlist follows its file again', read, (now) => now.isFollowing === true);
       return undefined;
     },
   }),
@@ -98,7 +93,7 @@ export const PLAYLIST_FILE_ACTIONS = {
       renameSync(path, `${path} mix`);
       writeShelf(`${path} mix`, SONGS.filter((other) => other !== title).slice(0, 1));
       await rescan();
-      await until('the playlist follows its renamed folder', SOON_MS, read, ({ songs }) => songs === 2);
+      await until('the playlist follows its renamed folder', read, ({ songs }) => songs === 2);
       return undefined;
     },
   }),

@@ -7,7 +7,7 @@ import { m4a, wav } from '../../../fixtures/audio.ts';
 import { mpvMissing } from '../../../fixtures/houses/playback-program.ts';
 import { settledPeer } from '../../../fixtures/peer.ts';
 import { KITCHEN, startKitchen } from '../../../fixtures/speakers/kitchen.ts';
-import { home, SOON_MS, tags } from '../../../fixtures/whole-peer.ts';
+import { home, tags } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const PHONE = contentId<DeviceId>('phone');
@@ -34,11 +34,10 @@ await t.test('a speaker', { skip: mpvMissing }, async (t) => {
   const kitchen = await startKitchen(t, await settledPeer(t, folders), mpvOptions);
   const { songs, update, queue, queueWhen, troubles } = kitchen;
   const pausedPlace = async () => (await queueWhen('it pauses', ({ place }) => !place.playing)).place;
-  const fails = (name: string) => until(`${name} fails`, SOON_MS, () => troubles.join().includes(name), Boolean);
+  const fails = (name: string) => until(`${name} fails`, () => troubles.join().includes(name), Boolean);
   const goesTo = (second: RegExp) =>
     until(
       'mpv goes to the place',
-      SOON_MS,
       () => readFile(log, 'utf8'),
       (text) => second.test(text),
     );

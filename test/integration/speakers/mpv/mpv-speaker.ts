@@ -13,7 +13,7 @@ import type { QueueUpdate } from '../../../../lib/api/playback.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
 import { settledPeer } from '../../../fixtures/peer.ts';
 import { writeScript } from '../../../fixtures/speakers/mpv.ts';
-import { home, songsOf, SOON_MS, tags } from '../../../fixtures/whole-peer.ts';
+import { home, songsOf, tags } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const program = (await findProgram('mpv')) ?? '';
@@ -41,14 +41,14 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   t.teardown(() => end.abort());
   const wish = (one: QueueUpdate): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
   const queue = async (): Promise<any> => (await peer.core.remote.queues())[0];
-  const becomes = (what: string, holds: (now: any) => boolean): Promise<any> => until(what, SOON_MS, queue, holds);
+  const becomes = (what: string, holds: (now: any) => boolean): Promise<any> => until(what, queue, holds);
   const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
-  await until('the loudspeaker is on', SOON_MS, isOn, Boolean);
+  await until('the loudspeaker is on', isOn, Boolean);
 
   await wish({ songs: songs.map(({ id }) => id as SongId), playing: true, devices: [KITCHEN], repeat: 'all' });
   await becomes('the next song is told', ({ place }) => place.index === 1);
   const plays = (): Promise<number> => peer.core.people(({ plays: all }) => all.of(anna.profile).length);
-  await until('what was heard is recorded', SOON_MS, plays, (count) => count > 0);
+  await until('what was heard is recorded', plays, (count) => count > 0);
   await becomes('the list begins again', ({ place }) => place.index === 0 && place.playing);
 
   // The mpv of this test is the only child of this process that has that name.
@@ -59,7 +59,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   // mpv ends while the loudspeaker does what somebody wants.
   await wish({ positionMs: 0 });
   process.kill(Number(mpv[0]), 'SIGKILL');
-  await until('another mpv plays on', SOON_MS, queue, ({ place }) => place.index !== before.place.index);
+  await until('another mpv plays on', queue, ({ place }) => place.index !== before.place.index);
   t.match(troubles, [/SIGKILL/]);
 
   // The phone comes first, and has vanished.
@@ -71,7 +71,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   await nextSong('the second device tells the next song');
   const isOff = async (): Promise<boolean> =>
     (await peer.core.remote.devices()).some(({ id, offMs }) => id === KITCHEN && offMs !== undefined);
-  await until('it tells how far it is from its place', SOON_MS, isOff, Boolean);
+  await until('it tells how far it is from its place', isOff, Boolean);
   await wish({ devices: [KITCHEN] });
   await nextSong('it plays on alone');
 
@@ -90,7 +90,7 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   const owner = await settledPeer(t, owned);
   const peer = await settledPeer(t, own, { cacheBytes: 0 });
   const isMerged = ([first]: readonly SongJson[]): boolean => first?.versions?.length === 1;
-  const { value: songs } = await until('the song is listed once', SOON_MS, () => songsOf(peer), isMerged);
+  const { value: songs } = await until('the song is listed once', () => songsOf(peer), isMerged);
   const log = join(own.data, 'mpv.log');
   const end = new AbortController();
   const ended = mpvSpeaker({
@@ -104,12 +104,11 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   }).run(end.signal);
   t.teardown(() => end.abort());
   const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
-  await until('the speaker is on', SOON_MS, isOn, Boolean);
+  await until('the speaker is on', isOn, Boolean);
   const wish = (one: QueueUpdate): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
   const decodes = (codec: RegExp) =>
     until(
       `${codec}`,
-      SOON_MS,
       () => readFile(log, 'utf8'),
       (text) => codec.test(text),
     );
@@ -145,17 +144,17 @@ t.test(
     const isReported = async (): Promise<boolean> => troubles.splice(0).some((why) => why.includes('libass.so.9'));
 
     const stopBroken = run();
-    await until("mpv's error is reported", SOON_MS, isReported, Boolean);
+    await until("mpv's error is reported", isReported, Boolean);
     t.equal(await isListed(), false);
     await stopBroken();
 
     await writeScript(path, `echo $$ > "$0.pid"; exec '${program}' "$@"`);
     const stop = run();
-    await until('it is listed with a working mpv', SOON_MS, isListed, Boolean);
+    await until('it is listed with a working mpv', isListed, Boolean);
     await writeScript(path, BROKEN);
     process.kill(Number(await readFile(`${path}.pid`, 'utf8')), 'SIGKILL');
-    await until('the failed restart is reported', SOON_MS, isReported, Boolean);
-    await until('it is no longer listed', SOON_MS, isListed, (listed) => !listed);
+    await until('the failed restart is reported', isReported, Boolean);
+    await until('it is no longer listed', isListed, (listed) => !listed);
     await stop();
   },
 );

@@ -11,7 +11,8 @@ import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { eventually, Listener } from '../../../fixtures/clients/listener.ts';
 import { settledPeer } from '../../../fixtures/peer.ts';
-import { home, SOON_MS, tags } from '../../../fixtures/whole-peer.ts';
+import { home, tags } from '../../../fixtures/whole-peer.ts';
+import { PATIENCE_MS } from '../../../lab/patience.ts';
 
 const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
@@ -45,7 +46,7 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
   for (const attempt of ['the first attempt fails', 'the second attempt fails']) {
     const device = await findOnlineDevice(client, KITCHEN);
     await api.post(QUEUE_PATH, play);
-    await t.rejects(waitForSound(client, device, AbortSignal.timeout(SOON_MS)), /no audio output/, attempt);
+    await t.rejects(waitForSound(client, device, AbortSignal.timeout(PATIENCE_MS)), /no audio output/, attempt);
     await eventually(async () => (await api.get(QUEUE_PATH)).playing, false);
   }
   await eventually(problems, ['noOutput']);

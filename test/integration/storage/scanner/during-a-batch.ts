@@ -11,7 +11,7 @@ import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { SOON_MS, until } from '../../../lab/until.ts';
+import { until } from '../../../lab/until.ts';
 
 function setUp(t: Test) {
   const music = join(t.testdir(), 'music');
@@ -74,7 +74,7 @@ t.test('a renamed file that is edited before it is read again gets new hashes', 
   await Promise.all([scanner.rescan(), edited]);
   const { description, sizeBytes } = await scanFile(path);
   const stored = () => files.get(path);
-  const { value } = await until('the edit is stored', SOON_MS, stored, (file) => file?.sizeBytes === sizeBytes);
+  const { value } = await until('the edit is stored', stored, (file) => file?.sizeBytes === sizeBytes);
   t.equal(value?.description?.file, description.file);
 });
 

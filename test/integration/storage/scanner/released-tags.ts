@@ -15,7 +15,6 @@ import { describeFile } from '../../../fixtures/description.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { releasedMissing, releasedProgram, SECOND } from '../../../fixtures/released.ts';
 import { flacFile, id3File } from '../../../fixtures/music/tagged-files.ts';
-import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const options = { skip: releasedMissing() };
@@ -52,7 +51,7 @@ async function reread(t: Test, files: Readonly<Record<string, Buffer>>): Promise
   try {
     await scanner.start();
     const count = async (): Promise<number> => new Set(store.puts).size;
-    await until('every file is read again', SOON_MS, count, (read) => read === rows.length);
+    await until('every file is read again', count, (read) => read === rows.length);
   } finally {
     await scanner.close();
   }
@@ -136,7 +135,7 @@ t.test('lyrics that release 0.4 overlooked are found after the update', async (t
   try {
     await scanner.start();
     const hasLyrics = () => files.files.get(path)?.description?.details.hasLyrics;
-    await t.resolves(until('the song has lyrics', SOON_MS, hasLyrics, Boolean));
+    await t.resolves(until('the song has lyrics', hasLyrics, Boolean));
   } finally {
     await scanner.close();
   }

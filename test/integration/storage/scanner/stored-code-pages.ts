@@ -12,7 +12,6 @@ import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { encodeText } from '../../../fixtures/music/code-pages.ts';
 import { frame, latin1, tag } from '../../../fixtures/music/id3v2-frames.ts';
 import { NINTH, releasedMissing, releasedProgram } from '../../../fixtures/released.ts';
-import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const options = { skip: releasedMissing() };
@@ -69,7 +68,7 @@ async function scan(folder: string, files: MemoryFileStore, tagEncoding?: CodePa
   const isRead = (name: string): boolean => files.files.get(join(folder, name))?.readAs.startsWith(OUTDATED) === false;
   try {
     await scanner.start();
-    await until('every file is read', SOON_MS, () => paths.every(isRead) && files.files.size === paths.length, Boolean);
+    await until('every file is read', () => paths.every(isRead) && files.files.size === paths.length, Boolean);
   } finally {
     await scanner.close();
   }

@@ -20,7 +20,6 @@ import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { Scanner, type ScannerOptions } from '../../../../storage/scanner/scanner.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
 const LONG_AGO = new Date('2020-01-01');
@@ -93,7 +92,7 @@ t.test('one recursive watch covers a music folder, and one more each linked fold
   t.same([...watches.keys()], [folder, join(folder, 'link')]);
   const expect = (wanted: string) =>
     t.resolves(
-      until(wanted, SOON_MS, songs, (found) => found === wanted),
+      until(wanted, songs, (found) => found === wanted),
       wanted,
     );
 

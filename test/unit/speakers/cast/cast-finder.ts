@@ -8,7 +8,7 @@ import { RENDERERS_PER_HOST_MAX } from '../../../../lib/limits.ts';
 import { CastFinder } from '../../../../peer/speakers/cast/finder.ts';
 import { castRecords } from '../../../fixtures/cast/records.ts';
 import { castPair } from '../../../fixtures/cast/sender.ts';
-import { SOON_MS, until } from '../../../lab/until.ts';
+import { until } from '../../../lab/until.ts';
 
 async function setUp(t: Test) {
   const { receiver, port, clock } = await castPair(t);
@@ -84,10 +84,10 @@ t.test('a group moves only when its former leader stops responding', async (t) =
   const announceRival = (): unknown => hear(castRecords({ ...device, host: '127.0.0.2' }), '127.0.0.2');
   await hear(castRecords(device));
   await announceRival();
-  await until('the leader is asked', SOON_MS, () => receiver.received.length, Boolean);
+  await until('the leader is asked', () => receiver.received.length, Boolean);
   t.equal(events.length, 1);
   receiver.close();
-  await until('it moves', SOON_MS, announceRival, () => events.length > 1);
+  await until('it moves', announceRival, () => events.length > 1);
   t.strictSame(events.slice(1), ['cast:a1 Kitchen 127.0.0.2']);
 });
 

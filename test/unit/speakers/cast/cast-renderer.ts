@@ -7,7 +7,7 @@ import { deviceStatusOf, playbackOf } from '../../../../peer/speakers/cast/messa
 import type { CastReceiver } from '../../../fixtures/cast/receiver.ts';
 import { castMedia, castPair } from '../../../fixtures/cast/sender.ts';
 import '../../../fixtures/effort.ts';
-import { SOON_MS, until } from '../../../lab/until.ts';
+import { until } from '../../../lab/until.ts';
 
 const A = castMedia('a');
 const B = castMedia('b');
@@ -16,7 +16,7 @@ const IDLE = { state: 'stopped', url: '', seconds: undefined };
 const commandsOf = ({ received }: CastReceiver): string[] =>
   received.map(({ message }) => message.type).filter((type) => type !== 'CONNECT' && type !== 'GET_STATUS');
 const arrives = (receiver: CastReceiver, type: string) =>
-  until(`${type} arrives`, SOON_MS, () => commandsOf(receiver).includes(type), Boolean);
+  until(`${type} arrives`, () => commandsOf(receiver).includes(type), Boolean);
 
 t.test('an idle TV gets no command and keeps no connection', async (t) => {
   const { receiver, renderer, clock } = await castPair(t);
@@ -25,7 +25,7 @@ t.test('an idle TV gets no command and keeps no connection', async (t) => {
   await renderer.stop();
   await clock.advance(5_000);
   t.equal(await renderer.volume(), 40);
-  await until('it disconnects', SOON_MS, () => receiver.senders.size === 0, Boolean);
+  await until('it disconnects', () => receiver.senders.size === 0, Boolean);
   t.strictSame([commandsOf(receiver), clock.pendingTimers], [[], 0]);
   receiver.volume.level = 0.1;
   await clock.advance(30_000);
@@ -170,7 +170,7 @@ t.test('a load waits for an app that starts after the reply to LAUNCH', async (t
   const loading = renderer.load(A);
   await arrives(receiver, 'LAUNCH');
   receiver.launch('CC1AD845');
-  await until('it loads', SOON_MS, () => clock.advance(125).then(() => receiver.items.length), Boolean);
+  await until('it loads', () => clock.advance(125).then(() => receiver.items.length), Boolean);
   await t.resolves(loading);
 });
 

@@ -136,6 +136,6 @@ t.test('a picture that is added to the scans or to a box set is noticed', async 
   t.equal(await cover(), undefined);
   for (const name of ['Scans/front.jpg', 'cover.jpg']) {
     put(join(folder, 'Box', name), name);
-    await t.resolves(until(name, 30_000, cover, (id) => id === coverId(Buffer.from(name))));
+    await t.resolves(until(name, cover, (id) => id === coverId(Buffer.from(name))));
   }
 });

@@ -21,7 +21,7 @@ import { until } from '../lab/until.ts';
 const missing = skip || programMissing() || rendererMissing('gmediarender') || icecastMissing() || mpvMissing;
 const eventually = (claim: string, holds: () => unknown) => until(claim, holds, Boolean);
 
-t.test('a station', { skip: missing, ...patient }, async (t) => {
+t.test('a station', { skip: missing }, async (t) => {
   const house = await SpeakerHouse.open({
     name: 'station',
     kinds: ['gmediarender'],

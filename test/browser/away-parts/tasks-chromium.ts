@@ -6,7 +6,7 @@ import { startLibrary } from './tasks-library.ts';
 import type { Driver } from './tasks-screen.ts';
 import { runTasks, type State } from './tasks.ts';
 
-export const OPTIONS = { ...withChromium, timeout };
+export const OPTIONS = withChromium;
 
 export const driverOf = (phone: Phone): Driver => ({
   evaluate: (expression) => phone.page.evaluate(expression),

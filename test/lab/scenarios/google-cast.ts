@@ -15,7 +15,7 @@ const KILLS = 10;
 const TOLERANCE_SECONDS = 3;
 
 const missing = skip || programMissing() || (!installed('ffmpeg') && 'ffmpeg not installed');
-t.test('a Cast device', { skip: missing, ...patient }, async (t) => {
+t.test('a Cast device', { skip: missing }, async (t) => {
   const house = await SpeakerHouse.open({ name: 'google-cast', kinds: [], songs: SONGS });
   t.teardown(() => house.close());
   const kitchen = await CastSpeaker.start(house, { name: 'Kitchen', port: 8009, person: 'Anna' });

@@ -1,4 +1,4 @@
-// `npm run mutants`: breaks the built product in every way of test/sim/mutations, and has the simulator or a named test find out each of them.
+// `npm run mutants`: breaks the product in every way of test/sim/mutations, and has the simulator or a named test find out each of them.
 //   npm run mutants -- half-delta base-unchecked        only these
 //   --faults                                            only those of test/sim/mutations/faults.ts, without their control runs
 //   --seed S                                            another start

@@ -1,6 +1,5 @@
 // The command line of the household simulation.
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PATIENCE_MS } from '../lab/patience.ts';
 import { makeMutant } from '../sim/mutation.ts';
@@ -23,7 +22,6 @@ const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
   --mutant NAME       the same for only this one`;
 /** A mutant is expected to fail, so waiting long for it to recover would only waste time. */
 const MUTANT_PATIENCE_MS = 5_000;
-const MUTANT_PARTS = ['bin', 'test/fixtures', 'test/household', 'test/lab'];
 
 function whole(text: string | undefined, least = 0): number {
   if (/^\d{1,15}$/.test(text ?? '') && Number(text) >= least) return Number(text);
@@ -56,7 +54,6 @@ function parse() {
       throw new Error(`the actions are ${Object.keys(ACTIONS).join(', ')}`);
     const options: Omit<RunOptions, 'onReport'> = {
       jobs: whole(values.jobs, 1),
-      build: join(import.meta.dirname, '../..'),
       only: values.steps?.split(',').map((step) => whole(step)),
       without,
       patienceMs: values.patience
@@ -109,7 +106,7 @@ async function huntMutants(): Promise<boolean> {
   const escaped = new Set(mutants.map(({ name }) => name));
   for (const { name, why, patches, topic, revealedBy } of mutants) {
     console.log(`== ${name}: ${why}`);
-    const build = makeMutant({ name: `household-${name}`, patches }, MUTANT_PARTS);
+    using mutant = makeMutant({ name, patches });
     const onReport = (seed: number, report: Report): boolean => {
       print(seed, report);
       // A step that crashes or hangs may have nothing to do with the mutant.
@@ -117,7 +114,7 @@ async function huntMutants(): Promise<boolean> {
       return escaped.has(name);
     };
     const candidates = seeds.filter((seed) => topicOf(seed) === topic);
-    await runSeeds(likeliestFirst(candidates, revealedBy), { ...options, build, onReport });
+    await runSeeds(likeliestFirst(candidates, revealedBy), { ...options, mutant, onReport });
   }
   console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
   return escaped.size === 0;

@@ -19,7 +19,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     name: 'copies-not-brought',
     why: '--bring leaves behind the songs that exist only as copies.',
     revealedBy: ['leave', 'changeNetwork'],
-    patches: [{ file: 'peer/core/networks/migration.js', find: 'await leftBehind.toBring(move)', replace: '[]' }],
+    patches: [{ file: 'peer/core/networks/migration.ts', find: 'await leftBehind.toBring(move)', replace: '[]' }],
   },
   {
     name: 'leave-trusts-records',
@@ -27,7 +27,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     revealedBy: ['damageCopy', 'leave'],
     patches: [
       {
-        file: 'peer/verification/departure-check.js',
+        file: 'peer/verification/departure-check.ts',
         find: '(await this.#options.verify(file, signal))',
         replace: "'intact'",
       },
@@ -41,7 +41,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     revealedBy: ['leave'],
     patches: [
       {
-        file: 'peer/replication/own-registers.js',
+        file: 'peer/replication/own-registers.ts',
         find: '!(await this.#hasCopyElsewhere(song)) || !this.#leaving',
         replace: 'true',
       },
@@ -53,7 +53,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     revealedBy: ['unplugDisk'],
     patches: [
       {
-        file: 'peer/copies/holders/unreadable-files.js',
+        file: 'peer/copies/holders/unreadable-files.ts',
         find: 'await this.#find(unreadable)',
         replace: 'new Map()',
       },
@@ -62,7 +62,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
   fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong']),
 ];
 
-const PROTECTION_RULE = 'peer/copies/protection/rule.js';
+const PROTECTION_RULE = 'peer/copies/protection/rule.ts';
 
 const DISK_MUTANTS: readonly Mutant[] = [
   {
@@ -86,7 +86,7 @@ const DISK_MUTANTS: readonly Mutant[] = [
   fault('one-disk-counts-twice', ['addComputer', 'addAlbum', 'addAlbum', 'addBackupFolder']),
 ];
 
-const SERIES = 'peer/recovery/disk-data/series.js';
+const SERIES = 'peer/recovery/disk-data/series.ts';
 
 const BACKUP_MUTANTS: readonly Mutant[] = [
   {
@@ -94,14 +94,14 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     why: 'A full disk removes songs that it has, to make room for new ones.',
     revealedBy: ['deleteSong', 'fillBackupDisk', 'addAlbum', 'waitForBackups'],
     patches: [
-      { file: 'peer/backup-disks/tidy-plan.js', find: 'of expired.sort(', replace: 'of index.songs.toSorted(' },
+      { file: 'peer/backup-disks/tidy-plan.ts', find: 'of expired.sort(', replace: 'of index.songs.toSorted(' },
     ],
   },
   {
     name: 'mass-deletion-reaches-disk',
     why: 'Deleting most songs takes them out of the backup, although nobody confirmed it.',
     revealedBy: ['deleteMostSongs', 'swapBackupDisks'],
-    patches: [{ file: 'peer/backup-disks/deletions.js', find: 'isMassDeletion &&', replace: 'false &&' }],
+    patches: [{ file: 'peer/backup-disks/deletions.ts', find: 'isMassDeletion &&', replace: 'false &&' }],
   },
   {
     name: 'unshared-backup-is-trashed',
@@ -109,7 +109,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     revealedBy: ['stopSharingBackup', 'emptyTrash'],
     patches: [
       {
-        file: 'peer/core/this-computer/local-music.js',
+        file: 'peer/core/this-computer/local-music.ts',
         find: 'this.foldersInBackups.stillHas(file.path, cause)',
         replace: 'false',
       },
@@ -121,7 +121,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
     revealedBy: ['addAlbum', 'swapBackupDisks', 'waitForBackups'],
     patches: [
       {
-        file: 'peer/backup-disks/connected-disk.js',
+        file: 'peer/backup-disks/connected-disk.ts',
         find: 'identity?.id === this.id &&',
         replace: 'Boolean(identity) || false &&',
       },
@@ -146,7 +146,7 @@ const LOSS_MUTANTS: readonly Mutant[] = [
     name: 'deletion-needs-no-evidence',
     why: "A dead disk's songs count as deleted once the music folder has other files.",
     revealedBy: ['replaceDiskWithAlbum'],
-    patches: [{ file: 'storage/scanner/folders/evidence.js', find: "'away' : 'lost'", replace: "'away' : 'deleted'" }],
+    patches: [{ file: 'storage/scanner/folders/evidence.ts', find: "'away' : 'lost'", replace: "'away' : 'deleted'" }],
   },
 ];
 
@@ -157,7 +157,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
     revealedBy: ['moveIn', 'addAccounts'],
     patches: [
       {
-        file: 'peer/core/networks/people/arrivals.js',
+        file: 'peer/core/networks/people/arrivals.ts',
         find: 'sharedGuest(from)',
         replace: 'residents.find(({ profile }) => profile === from.profile)',
       },
@@ -169,24 +169,24 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
     revealedBy: ['dropPlaylist', 'loadBackup'],
     patches: [
       {
-        file: 'peer/user-data/playlists/playlist-backup.js',
+        file: 'peer/user-data/playlists/playlist-backup.ts',
         find: 'strictest(record.visibility, ...earlier)',
         replace: 'record.visibility',
       },
-      { file: 'peer/user-data/playlists/playlist-details.js', find: 'all.earlierIds.get(id)', replace: 'undefined' },
+      { file: 'peer/user-data/playlists/playlist-details.ts', find: 'all.earlierIds.get(id)', replace: 'undefined' },
     ],
   },
   {
     name: 'open-needs-no-consent',
     why: "network open takes everyone's private data along.",
     revealedBy: ['openNetwork'],
-    patches: [{ file: 'peer/core/networks/people/transfer.js', find: "exposed === 'everyone'", replace: 'true' }],
+    patches: [{ file: 'peer/core/networks/people/transfer.ts', find: "exposed === 'everyone'", replace: 'true' }],
   },
   {
     name: 'app-publishes-playlist',
     why: 'An edit that comes with public=true publishes a private playlist.',
     revealedBy: ['hidePlaylist', 'editInApp'],
-    patches: [{ file: 'peer/http/subsonic/playlists.js', find: ' && (wasPublic || mayPublish)', replace: '' }],
+    patches: [{ file: 'peer/http/subsonic/playlists.ts', find: ' && (wasPublic || mayPublish)', replace: '' }],
   },
 ];
 

@@ -1,12 +1,12 @@
 // Plays seeds in several processes at once. The processes are reused, because warming one up takes as long as a seed.
 import { type ChildProcess, fork } from 'node:child_process';
-import { join } from 'node:path';
+import type { Mutant } from '../sim/mutation.ts';
 import type { Order, Report } from './worker.ts';
 
 export interface RunOptions extends Omit<Order, 'seed'> {
   readonly jobs: number;
-  /** The build to run, which may be a mutant. */
-  readonly build: string;
+  /** Runs instead of the project's own sources. */
+  readonly mutant?: Mutant;
   /** @returns whether to go on with the remaining seeds */
   readonly onReport: (seed: number, report: Report) => boolean;
 }
@@ -27,12 +27,13 @@ function ask(worker: ChildProcess, order: Order): Promise<Report> {
 }
 
 export async function runSeeds(seeds: readonly number[], options: RunOptions): Promise<void> {
-  const { jobs, build, onReport, ...order } = options;
+  const { jobs, mutant, onReport, ...order } = options;
+  const forkOptions = { execArgv: NODE_OPTIONS, cwd: mutant?.folder, env: mutant?.env };
   const waiting = [...seeds];
   const work = async (): Promise<void> => {
     let worker: ChildProcess | undefined;
     for (let seed = waiting.shift(); seed !== undefined; seed = waiting.shift()) {
-      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.ts'), { execArgv: NODE_OPTIONS });
+      if (!worker?.connected) worker = fork('test/household/worker.ts', forkOptions);
       if (!onReport(seed, await ask(worker, { ...order, seed }))) waiting.length = 0;
     }
     if (worker?.connected) worker.disconnect();

@@ -1,9 +1,10 @@
 // Hunts a mutation: the campaign of the broken copy's own simulator, in a process of its own, until something is violated.
 import { fork } from 'node:child_process';
-import { join } from 'node:path';
+import { once } from 'node:events';
+import { resolve } from 'node:path';
 import type { Millis } from '../../lib/time.ts';
 import { makeMutant, type Mutation } from './mutation.ts';
-import { runNamedTest, testFileOf, type Trace } from './named-test.ts';
+import { runNamedTest, testFileOf, type TestRun, type Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
 import type { SubjectName } from './subjects.ts';
 import type { Violation } from './world.ts';
@@ -44,32 +45,39 @@ export interface HuntOptions {
 export async function hunt(mutation: Mutation, { first, explain, skipsControl = false }: HuntOptions): Promise<Hunted> {
   const startedAt = performance.now();
   const { subject = 'replication', seeds = 0, family = null, scenario = null, trace } = mutation;
-  const folder = makeMutant(mutation);
-  const caught = await (trace ? follow(mutation, folder, trace, skipsControl) : search(folder, { subject, first, seeds, family, scenario, explain: explain ? folder : null }));
+  const order = { subject, first, seeds, family, scenario, explain: explain ? resolve('build/sim', mutation.name) : null };
+  const caught = await (trace ? follow(mutation, trace, skipsControl) : search(mutation, order));
   return { mutation, caught: caught && { ...caught, after: trace ? 1 : caught.seed - first + 1 }, ms: performance.now() - startedAt };
 }
 
-function search(folder: string, order: HuntOrder): Promise<Catch | null> {
-  const worker = fork(join(folder, 'test/sim/mutant-worker.js'));
-  return new Promise((resolve, reject) => {
-    worker.once('message', (caught) => {
-      worker.removeAllListeners('exit');
-      worker.disconnect();
-      resolve(caught as Catch | null);
-    });
-    worker.once('exit', (code) => reject(new Error(`the simulator in ${folder} ended with ${code}`)));
-    worker.send(order);
+async function search(mutation: Mutation, order: HuntOrder): Promise<Catch | null> {
+  using mutant = makeMutant(mutation);
+  const worker = fork('test/sim/mutant-worker.ts', { cwd: mutant.folder, env: mutant.env });
+  let verdict: Catch | null | undefined;
+  worker.once('message', (caught) => {
+    verdict = caught as Catch | null;
+    worker.disconnect();
   });
+  worker.send(order);
+
+  const [code] = await once(worker, 'exit');
+  if (verdict === undefined) throw new Error(`${mutation.name}: the simulator ended with ${code}`);
+  return verdict;
+}
+
+async function runTest(mutation: Mutation, trace: Trace): Promise<TestRun> {
+  using mutant = makeMutant(mutation);
+  return await runNamedTest(mutant, trace);
 }
 
 /** Only a failed assertion of the named test counts, and only if that test passes when it is run in the same way without the patches. */
-async function follow(mutation: Mutation, folder: string, trace: Trace, skipsControl: boolean): Promise<Catch | null> {
-  const { outcome, output } = await runNamedTest(folder, trace);
+async function follow(mutation: Mutation, trace: Trace, skipsControl: boolean): Promise<Catch | null> {
+  const { outcome, failure, output } = await runTest(mutation, trace);
   if (outcome === 'passed') return null;
   if (outcome === 'broke') throw new Error(`${mutation.name}: '${trace.claim}' neither passed nor failed an assertion\n${output}`);
-  const control = skipsControl ? undefined : await runNamedTest(makeMutant({ ...mutation, patches: [] }), trace);
+  const control = skipsControl ? undefined : await runTest({ ...mutation, patches: [] }, trace);
   if (control && control.outcome !== 'passed') throw new Error(`${mutation.name}: '${trace.claim}' also fails without the mutation\n${control.output}`);
-  return { seed: 0, violation: { invariant: trace.claim, message: '' }, explanation: null };
+  return { seed: 0, violation: { invariant: trace.claim, message: failure }, explanation: null };
 }
 
 /** As many at a time as there are `workers`; each is told as soon as it is over. */

@@ -1,4 +1,4 @@
-// The process that hunt.ts starts inside a broken copy of the build: everything it imports is the copy's.
+// The process that hunt.ts starts inside a broken copy of the project: everything it imports is the copy's.
 import { campaign, explainFailure } from './campaign.ts';
 import type { Catch, HuntOrder } from './hunt.ts';
 import { SUBJECTS } from './subjects.ts';

@@ -1,16 +1,19 @@
 // Proof that the simulator bites: the product is broken on purpose, in one exact way, and has to be found out. The idea
 // is DeMillo, Lipton and Sayward's ("Hints on Test Data Selection: Help for the Practicing Programmer", 1978). A
-// mutation is data: what is replaced by what in the built JavaScript. So the product holds no switch for it, and a
+// mutation is data: what is replaced by what in the sources. So the product holds no switch for it, and a
 // mutation that no longer fits the code says so, because what it replaces has to be there exactly once. A mutation
 // framework would make thousands of small changes, and none of those that matter here, such as a delta for each epoch.
-import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { testFileOf, type Trace } from './named-test.ts';
+import { execFile } from 'node:child_process';
+import { linkSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { parseSync } from 'rolldown/utils';
+import type { Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
 import type { SubjectName } from './subjects.ts';
 
 export interface Patch {
-  /** From the folder of the build. */
+  /** From the root of the project. */
   readonly file: string;
   /** Stands there exactly once. */
   readonly find: string;
@@ -34,51 +37,69 @@ export interface Mutation {
   readonly trace?: Trace;
 }
 
-/** What the simulator needs to run, and what tests need besides. The bundle in `program` is never patched, so a test
- *  that only runs the bundle passes, and its mutant gets away. */
-const COPIED = ['lib', 'peer', 'discovery', 'storage', 'test/sim'];
-const COPIED_FOR_TESTS = ['bin', 'program', 'test/fixtures', 'test/lab'];
-const TRANSCRIPTS = 'test/transcripts';
-const BUILD = 'build';
+/** A mutant is a copy of the project, so its threads, its child processes and its bundles are all broken alike. */
+const COPIED = ['bin', 'discovery', 'lib', 'peer', 'scripts', 'storage', 'test', 'web', 'LICENSE', 'package.json', 'tsconfig.json'];
+const MUTANTS = resolve('build/mutants');
 
 /** @returns by name the files that it breaks, broken
- *  @throws Error when a patch does not fit the code */
+ *  @throws Error when a patch does not fit the code, or leaves a file that does not parse */
 export function broken({ name, patches }: Pick<Mutation, 'name' | 'patches'>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   for (const { file, find, replace } of patches) {
-    const parts = (files.get(file) ?? readFileSync(join(BUILD, file), 'utf8')).split(find);
+    const parts = (files.get(file) ?? readFileSync(file, 'utf8')).split(find);
     if (parts.length !== 2) throw new Error(`mutation ${name} does not fit ${file}: what it replaces is there ${parts.length - 1} times, not once: ${find}`);
     files.set(file, parts.join(replace));
+  }
+
+  for (const [file, text] of files) {
+    const [error] = parseSync(file, text, { showSemanticErrors: true }).errors;
+    if (error) throw new Error(`mutation ${name} breaks the syntax of ${file}: ${error.message}`);
   }
   return files;
 }
 
 /** Hard links are much quicker to make than copies, and take no space. */
-function linkFolder(from: string, to: string): void {
-  mkdirSync(to, { recursive: true });
-  for (const name of readdirSync(from)) {
-    if (statSync(join(from, name)).isDirectory()) linkFolder(join(from, name), join(to, name));
-    else if (!name.endsWith('.map')) linkSync(join(from, name), join(to, name));
-  }
+function link(from: string, to: string): void {
+  if (!statSync(from).isDirectory()) return linkSync(from, to);
+  mkdirSync(to);
+  for (const name of readdirSync(from)) link(join(from, name), join(to, name));
 }
 
-/** @returns the folder of a broken copy of the build
- *  @throws Error when a patch does not fit the code */
-export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'>, moreParts: readonly string[] = []): string {
+export interface Mutant extends Disposable {
+  /** The root of the broken copy. Disposing of the mutant deletes it. */
+  readonly folder: string;
+  /** For a process that runs in the copy. */
+  readonly env: NodeJS.ProcessEnv;
+  /** Builds the copy's own build/program, which whole peers need for their scan worker. @returns the program */
+  bundle(): Promise<string>;
+}
+
+/** @throws Error when a patch does not fit the code */
+export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches'>): Mutant {
   const files = broken(mutation);
-  const { name, trace } = mutation;
-  const folder = join(BUILD, 'mutants', name);
-  rmSync(folder, { recursive: true, force: true });
-  const parts = trace ? [...COPIED, ...COPIED_FOR_TESTS, dirname(testFileOf(trace))] : COPIED;
-  for (const part of [...parts, ...moreParts]) linkFolder(join(BUILD, part), join(folder, part));
-  // where a test of the copy finds it, which is as far from its own folder as in the build
-  if (trace) cpSync(TRANSCRIPTS, join(BUILD, 'mutants', TRANSCRIPTS), { recursive: true });
-  // The command line reads this. It isn't replaced, because another mutant may be running.
-  cpSync('package.json', join(BUILD, 'mutants', 'package.json'), { force: false });
+
+  // Node strips types from each file only once if all copies share a cache, which must lie at the same place in each.
+  const sharedCache = join(MUTANTS, 'compile-cache');
+  mkdirSync(sharedCache, { recursive: true });
+  const folder = mkdtempSync(join(MUTANTS, `${mutation.name}-`));
+  const cache = join(folder, 'compile-cache');
+  symlinkSync(sharedCache, cache, 'junction');
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+
+  for (const part of COPIED) link(part, join(folder, part));
   for (const [file, text] of files) {
-    // Writing through the link would change the build itself.
+    // Writing through the link would change the source itself.
     rmSync(join(folder, file));
     writeFileSync(join(folder, file), text);
   }
-  return folder;
+
+  return {
+    folder,
+    env: { ...process.env, NODE_COMPILE_CACHE: cache, NODE_COMPILE_CACHE_PORTABLE: '1' },
+    async bundle() {
+      await promisify(execFile)(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
+      return join(folder, 'build/program/spotify-peer.js');
+    },
+    [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }),
+  };
 }

@@ -1,7 +1,7 @@
-// Runs one test of a copy of the build, and tells a failed assertion from every other way in which a run can go wrong.
+// Runs one test of a mutant, and tells a failed assertion from every other way in which a run can go wrong.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import type { Mutant } from './mutation.ts';
 
 /** The test that must fail. */
 export interface Trace {
@@ -14,6 +14,8 @@ export interface Trace {
 export interface TestRun {
   /** `broke`: the test threw, timed out or never ran, which says nothing about its assertions. */
   readonly outcome: 'passed' | 'failed' | 'broke';
+  /** The first failure with its diagnostics, or '' if there was none. */
+  readonly failure: string;
   readonly output: string;
 }
 
@@ -30,35 +32,37 @@ const THROWN_ASSERTION = /^ +code: ERR_ASSERTION$|^ +not ok \d+ - Property faile
 
 const isAssertion = (failure: string): boolean => !INTERRUPTED.test(failure) || THROWN_ASSERTION.test(failure);
 
-/** Looks at the sources, because the build keeps the old file after a test has moved.
- *  @returns the path without its extension */
 export function testFileOf({ file }: Trace): string {
-  const found = FOLDERS.map((folder) => `${folder}/${file}`).find((path) => existsSync(`${path}.ts`));
+  const found = FOLDERS.map((folder) => `${folder}/${file}.ts`).find((path) => existsSync(path));
   if (found === undefined) throw new Error(`there is no test file ${file} in ${FOLDERS.join(' or ')}`);
   return found;
 }
 
-function outcomeOf(tap: string, claim: string): TestRun['outcome'] {
+function outcomeOf(tap: string, claim: string, failure: string): TestRun['outcome'] {
   const result = tap.split('\n').find((line) => /^(not )?ok \d+ - /.test(line) && line.includes(claim));
   if (result === undefined || / # (SKIP|TODO)/.test(result)) return 'broke';
   if (result.startsWith('ok')) return 'passed';
-  // Later failures may follow from the first one.
-  const [first] = tap.match(FAILURE) ?? [];
-  return first !== undefined && isAssertion(first) ? 'failed' : 'broke';
+  return failure !== '' && isAssertion(failure) ? 'failed' : 'broke';
 }
 
-/** @param build the folder of the copy */
-export function runNamedTest(build: string, trace: Trace): Promise<TestRun> {
-  const args = ['--import', './scripts/before-tests.mjs', join(build, `${testFileOf(trace)}.js`)];
-  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('TAP'));
+export async function runNamedTest(mutant: Mutant, trace: Trace): Promise<TestRun> {
+  const file = testFileOf(trace);
+  const [, suite] = file.split('/');
+  if (suite !== 'unit') await mutant.bundle();
+
+  const inherited = Object.entries(mutant.env).filter(([name]) => !name.startsWith('TAP'));
   const env = {
     ...Object.fromEntries(inherited),
+    SPOTIFY_PEER_TEST_SUITE: suite,
     TAP_FILTER_QUIETLY: '1',
     TAP_GREP: `/${trace.claim.replace(/[^\w ]/g, '\\$&')}/`,
   };
+  const options = { cwd: mutant.folder, env, maxBuffer: OUTPUT_BYTES_MAX, timeout: HANG_MS };
   return new Promise((resolve) => {
-    execFile(process.execPath, args, { env, maxBuffer: OUTPUT_BYTES_MAX, timeout: HANG_MS }, (_, stdout, stderr) =>
-      resolve({ outcome: outcomeOf(stdout, trace.claim), output: stdout + stderr }),
-    );
+    execFile(process.execPath, ['--import', './scripts/before-tests.mjs', file], options, (_, stdout, stderr) => {
+      // Later failures may follow from the first one.
+      const [failure = ''] = stdout.match(FAILURE) ?? [];
+      resolve({ outcome: outcomeOf(stdout, trace.claim, failure), failure, output: stdout + stderr });
+    });
   });
 }

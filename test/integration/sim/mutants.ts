@@ -1,4 +1,5 @@
 // The simulator bites: whatever is broken on purpose (test/sim/mutations.ts) is found, by what it should be found by.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { describeHunt, type Hunted, hunt, huntAll } from '../../sim/hunt.ts';
@@ -43,20 +44,23 @@ t.test('a copy in which nothing is broken gets away', async (t) => {
   t.match(describeHunt(hunted), /^nothing: GOT AWAY, 3 seeds/);
 });
 
-t.test('a mutation that does not fit the code says so, and the build stays whole', async (t) => {
-  const file = 'lib/protocol/vector.js';
-  const before = readFileSync(`build/${file}`, 'utf8');
+t.test('a mutation that does not fit the code says so, and the sources stay whole', async (t) => {
+  const file = 'lib/protocol/vector.ts';
+  const before = readFileSync(file, 'utf8');
   for (const [find, times] of [['is nowhere in it', 0], ['return', before.split('return').length - 1]] as const) {
     t.throws(() => makeMutant({ ...untouched, patches: [{ file, find, replace: '' }] }), new RegExp(`mutation nothing does not fit ${file}: what it replaces is there ${times} times, not once`));
   }
-  t.match(readFileSync(`${makeMutant({ ...untouched, patches: [{ file, find: 'export function covers', replace: 'export function spans' }] })}/${file}`, 'utf8'), /spans/);
-  t.equal(readFileSync(`build/${file}`, 'utf8'), before);
+  const renamed = (replace: string): Mutation => ({ ...untouched, patches: [{ file, find: 'export function covers', replace }] });
+  t.throws(() => makeMutant(renamed('export function (')), new RegExp(`mutation nothing breaks the syntax of ${file}`));
+  using mutant = makeMutant(renamed('export function spans'));
+  t.match(readFileSync(`${mutant.folder}/${file}`, 'utf8'), /spans/);
+  t.equal(readFileSync(file, 'utf8'), before);
 });
 
 const SAFE_NAMES = { file: 'recovery/file-names', claim: 'names that Windows, macOS or the scanner would trip over are changed' };
 const inSafeName = (code: string, trace = SAFE_NAMES): Mutation => ({
   ...untouched,
-  patches: [{ file: 'peer/recovery/file-names.js', find: 'export function safeName(', replace: `export function safeName() { ${code} }\nfunction unused(` }],
+  patches: [{ file: 'peer/recovery/file-names.ts', find: 'export function safeName(', replace: `export function safeName() { ${code} }\nfunction unused(` }],
   trace,
 });
 
@@ -65,7 +69,12 @@ t.test('a named test only catches a mutant by failing an assertion', async (t) =
   t.equal((await hunt({ ...untouched, trace: SAFE_NAMES }, OPTIONS)).caught, null, 'no change');
   const broke = /neither passed nor failed an assertion/;
   await t.rejects(hunt(inSafeName('return missing.name;'), OPTIONS), broke, 'an exception');
-  await t.rejects(hunt(inSafeName('return (;'), OPTIONS), broke, 'a module that does not load');
+  await t.rejects(hunt(inSafeName('} missing(); {'), OPTIONS), broke, 'a module that does not load');
   await t.rejects(hunt(inSafeName("return 'wrong';", { ...SAFE_NAMES, claim: 'no such title' }), OPTIONS), broke, 'a test that does not exist');
   await t.rejects(hunt({ ...untouched, trace: { ...SAFE_NAMES, file: 'nowhere' } }, OPTIONS), /there is no test file nowhere/);
+});
+
+t.test("a mutant's bundled program is broken too", async (t) => {
+  using mutant = makeMutant({ ...untouched, patches: [{ file: 'bin/manifest.ts', find: 'const isSource', replace: "console.log('mutated'); const isSource" }] });
+  t.match(execFileSync(process.execPath, [await mutant.bundle(), '--version'], { encoding: 'utf8' }), /^mutated\n/);
 });

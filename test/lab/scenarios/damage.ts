@@ -4,9 +4,10 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { makeMutant } from '../../sim/mutation.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
-import { makeLiar } from '../liar.ts';
+import { LIAR } from '../liar.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
@@ -54,7 +55,9 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
   for (let i = 0; i < 4; i++) give(`lied about, and elsewhere ${i}`, [honest, liar]);
 
   const start = (host: Host, options: { readonly program?: string } = {}): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)], args: NO_COPIES, ...options });
-  const program = makeLiar(join(lab.directory, 'program of the liar'));
+  const mutant = makeMutant(LIAR);
+  t.teardown(() => mutant[Symbol.dispose]());
+  const program = await mutant.bundle();
   const [apis, peers] = await Promise.all([
     Promise.all(lab.hosts.map((host) => Api.open(host))),
     Promise.all(lab.hosts.map((host) => start(host, host === liar ? { program } : {}))),

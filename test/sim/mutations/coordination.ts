@@ -2,12 +2,12 @@
 import type { Mutation } from '../mutation.ts';
 import { CLAIM_CUT_SHORT, TWO_STRANGERS } from './coordination-scenarios.ts';
 
-const ELECTION = 'peer/coordination/election.js';
-const GRANTS = 'peer/coordination/grants.js';
-const LEASES = 'peer/coordination/leases.js';
-const COORDINATION = 'peer/coordination/coordination.js';
-const BEATS = 'discovery/beats.js';
-const MEMBERSHIP = 'discovery/membership.js';
+const ELECTION = 'peer/coordination/election.ts';
+const GRANTS = 'peer/coordination/grants.ts';
+const LEASES = 'peer/coordination/leases.ts';
+const COORDINATION = 'peer/coordination/coordination.ts';
+const BEATS = 'discovery/beats.ts';
+const MEMBERSHIP = 'discovery/membership.ts';
 
 /** Most are found by the first few. */
 const SEEDS = 20;
@@ -45,7 +45,7 @@ const MUTATIONS: readonly Hunt[] = [
     name: 'refusal-believed',
     seeds: 60,
     why: 'A machine that refuses connections is taken for dead without being asked, though a stream to it is open: it may have a firewall since a moment ago.',
-    patches: [{ file: MEMBERSHIP, find: "if (member.state === 'alive')\n        return suspect(state, member, 'doubted', now);\n    beginRound(member, now);\n    return question(state, member, now);", replace: "return [change(member, { to: 'dead', reason: 'refused', now })];" }],
+    patches: [{ file: MEMBERSHIP, find: "if (member.state === 'alive') return suspect(state, member, 'doubted', now);\n  beginRound(member, now);\n  return question(state, member, now);", replace: "return [change(member, { to: 'dead', reason: 'refused', now })];" }],
     family: 'elect-firewalls',
   },
   {
@@ -69,7 +69,7 @@ const MUTATIONS: readonly Hunt[] = [
         replace: `const claim = { term, coordinator: this.self };
         return [{ kind: 'persist', claim }, ...this.#persisted({ claim, ok: true, now: this.now })];`,
       },
-      { file: ELECTION, find: 'step(input) {', replace: 'step(input) { this.now = input.now;' },
+      { file: ELECTION, find: 'step(input: ElectionInput): ElectionEffect[] {', replace: 'step(input) { this.now = input.now;' },
     ],
     scenario: CLAIM_CUT_SHORT,
   },
@@ -145,7 +145,7 @@ const MUTATIONS: readonly Hunt[] = [
   {
     name: 'minute-restarted',
     why: 'Hearing that another computer is active restarts the minute, so two computers keep each other awake for ever.',
-    patches: [{ file: 'discovery/pace.js', find: 'now + leftMs', replace: 'now + (leftMs > 0 ? state.activeForMs : 0)' }],
+    patches: [{ file: 'discovery/pace.ts', find: 'now + leftMs', replace: 'now + (leftMs > 0 ? state.activeForMs : 0)' }],
     family: 'pace-healthy',
   },
   {

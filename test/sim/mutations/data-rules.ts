@@ -5,19 +5,19 @@ export const DATA_RULES: readonly Mutation[] = [
   {
     name: 'spare-apart-from-one-disk',
     why: 'With two music disks, a spare beside its original counts as protection.',
-    patches: [{ file: 'peer/copies/protection/rule.js', find: '.every(isApart)', replace: '.some(isApart)' }],
+    patches: [{ file: 'peer/copies/protection/rule.ts', find: '.every(isApart)', replace: '.some(isApart)' }],
     trace: { file: 'copies/protection', claim: 'a spare must be apart from every music disk' },
   },
   {
     name: 'fat-overwrites-new-file',
     why: 'On FAT, a file that another program has just created is overwritten.',
-    patches: [{ file: 'storage/files/durable.js', find: 'await exists(path)', replace: 'false' }],
+    patches: [{ file: 'storage/files/durable.ts', find: 'await exists(path)', replace: 'false' }],
     trace: { file: 'storage/durable', claim: 'a file that has just appeared is not replaced either' },
   },
   {
     name: 'unplugged-partial-copy-counts',
     why: 'Partial copies on an unplugged disk count as protection.',
-    patches: [{ file: 'peer/backup-disks/reports.js', find: 'isTagsOnly(entry)', replace: 'false' }],
+    patches: [{ file: 'peer/backup-disks/reports.ts', find: 'isTagsOnly(entry)', replace: 'false' }],
     trace: { file: 'backup-disks/reports', claim: 'only whole copies count on an unplugged disk' },
   },
   {
@@ -25,7 +25,7 @@ export const DATA_RULES: readonly Mutation[] = [
     why: "The previous disk's record counts for a newly chosen folder.",
     patches: [
       {
-        file: 'peer/core/migrations/disk-inventory.js',
+        file: 'peer/core/migrations/disk-inventory.ts',
         find: 'dirname(each.root) === dirname(folder)',
         replace: 'true',
       },
@@ -35,7 +35,7 @@ export const DATA_RULES: readonly Mutation[] = [
   {
     name: 'undo-ignores-other-computers',
     why: "An undo removes a song that another computer's upload relies on.",
-    patches: [{ file: 'peer/features/uploads/undo-plan.js', find: ', ...knownElsewhere', replace: '' }],
+    patches: [{ file: 'peer/features/uploads/undo-plan.ts', find: ', ...knownElsewhere', replace: '' }],
     trace: { file: 'uploads/undo-plan', claim: 'an undo leaves a song that an upload to another computer relies on' },
   },
   {
@@ -43,7 +43,7 @@ export const DATA_RULES: readonly Mutation[] = [
     why: 'A playlist follows a file that is still being written.',
     patches: [
       {
-        file: 'peer/features/imports/following/follower.js',
+        file: 'peer/features/imports/following/follower.ts',
         find: 'file?.source.content === source.content && file.mtimeMs === mtimeMs',
         replace: 'file',
       },

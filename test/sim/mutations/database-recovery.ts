@@ -7,7 +7,7 @@ export const DATABASE_RECOVERY: readonly Mutation[] = [
     why: 'A recovery ignores sequence numbers, so it undoes changes and deletions.',
     patches: [
       {
-        file: 'storage/rescue/rescue.js',
+        file: 'storage/rescue/rescue.ts',
         find: ' && row.sequence > (latest.get(row.key)?.sequence ?? 0)',
         replace: '',
       },
@@ -17,7 +17,7 @@ export const DATABASE_RECOVERY: readonly Mutation[] = [
   {
     name: 'recovery-exposes-private-backup',
     why: 'A recovery restores private data into an open house.',
-    patches: [{ file: 'peer/recovery/database/recovery.js', find: 'ask: core.open', replace: 'ask: false' }],
+    patches: [{ file: 'peer/recovery/database/recovery.ts', find: 'ask: core.open', replace: 'ask: false' }],
     trace: {
       file: 'recovery/recover-database',
       claim: 'an open house never gets a daily backup that has private data',

@@ -2,9 +2,9 @@
 import type { Mutation } from '../mutation.ts';
 import { DELTA_IS_CUT, DELTA_OF_THE_OLD_NETWORK, HALF_MERGED_AND_ASKED, STARTS_SUPERSEDE } from './scenarios.ts';
 
-const TRANSACTION = 'peer/replication/transaction.js';
-const LEDGER = 'peer/replication/ledger.js';
-const TALK = 'test/sim/talk.js';
+const TRANSACTION = 'peer/replication/transaction.ts';
+const LEDGER = 'peer/replication/ledger.ts';
+const TALK = 'test/sim/talk.ts';
 
 export const DELTA_MUTATIONS: readonly Mutation[] = [
   {
@@ -12,7 +12,7 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
     why: 'A delta whose stream breaks in its middle is applied as far as it came, and with all of its heads.',
     patches: [
       { file: TALK, find: 'for (const [id, { link: other, done }] of', replace: 'for (const [id, { link: other, done, parts }] of' },
-      { file: TALK, find: 'delete(id);\n            done(null);', replace: 'delete(id);\n            done(parts.length > 1 ? parts : null);' },
+      { file: TALK, find: 'delete(id);\n      done(null);', replace: 'delete(id);\n      done(parts.length > 1 ? parts : null);' },
     ],
     scenario: DELTA_IS_CUT,
     seeds: 60,
@@ -46,8 +46,8 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
     patches: [
       {
         file: TRANSACTION,
-        find: '            this.#raise(origin, epoch, head);\n    }\n    /** Registers',
-        replace: '            this.#raise(origin, epoch, head);\n        this.#vectors.set(origin, new Map(vector));\n    }\n    /** Registers',
+        find: 'of vector) this.#raise(origin, epoch, head);',
+        replace: 'of vector) this.#raise(origin, epoch, head); this.#vectors.set(origin, new Map(vector));',
       },
       { file: TRANSACTION, find: 'if (head > headOf(this.#committed.vectors', replace: 'if (head !== headOf(this.#committed.vectors' },
     ],
@@ -93,7 +93,7 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
     why: 'An operation that came alone counts whatever lies between it and the head.',
     patches: [
       { file: TRANSACTION, find: 'if (seq !== headOf(this.vector(origin), epoch) + 1)', replace: 'if (seq <= headOf(this.vector(origin), epoch))' },
-      { file: 'peer/replication/gossip.js', find: '    return [...origins].flatMap((origin) => drain(state, origin));', replace: "    return [{ kind: 'append', operations }];" },
+      { file: 'peer/replication/gossip.ts', find: 'return [...origins].flatMap((origin) => drain(state, origin));', replace: "return [{ kind: 'append', operations }];" },
     ],
     seeds: 60,
   },
@@ -103,8 +103,8 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
     patches: [
       {
         file: LEDGER,
-        find: '    #begin() {\n        if (this.#turn)\n            return [];',
-        replace: `    #begin() {
+        find: '#begin(): LedgerEffect[] {\n    if (this.#turn) return [];',
+        replace: `#begin() {
         if (this.#turn) {
             const views = this.#queue.filter(({ kind }) => kind === 'view');
             this.#queue = this.#queue.filter(({ kind }) => kind !== 'view');
@@ -118,7 +118,7 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
   {
     name: 'merge-heads-early',
     why: 'The heads of a large delta move with its first piece.',
-    patches: [{ file: LEDGER, find: '    transaction.merge(operations);', replace: '    transaction.merge(operations);\n    transaction.raise(merging);' }],
+    patches: [{ file: LEDGER, find: 'transaction.merge(operations);', replace: 'transaction.merge(operations); transaction.raise(merging);' }],
     seeds: 60,
   },
   {

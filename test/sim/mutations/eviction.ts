@@ -1,10 +1,10 @@
 // Faults that would evict a copy that is still needed.
 import type { Mutation } from '../mutation.ts';
 
-const VERDICT = 'peer/copies/eviction/verdict.js';
-const STANDING = 'peer/copies/eviction/standing.js';
-const RELIABLE = 'peer/copies/holders/reliable.js';
-const GATE = 'peer/copies/eviction/eviction.js';
+const VERDICT = 'peer/copies/eviction/verdict.ts';
+const STANDING = 'peer/copies/eviction/standing.ts';
+const RELIABLE = 'peer/copies/holders/reliable.ts';
+const GATE = 'peer/copies/eviction/eviction.ts';
 
 export const EVICTION: readonly Mutation[] = [
   {

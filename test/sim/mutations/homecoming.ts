@@ -1,7 +1,7 @@
 // Faults in what a phone sends when it comes home.
 import type { Mutation } from '../mutation.ts';
 
-const file = 'lib/playback/homecoming.js';
+const file = 'lib/playback/homecoming.ts';
 
 export const HOMECOMING_FAULTS: readonly Mutation[] = [
   {

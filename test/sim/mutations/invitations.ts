@@ -1,7 +1,7 @@
 // Faults that let the wrong person or computer into a private house.
 import type { Mutation } from '../mutation.ts';
 
-const file = 'peer/user-data/accounts/invitations.js';
+const file = 'peer/user-data/accounts/invitations.ts';
 
 export const INVITATION_FAULTS: readonly Mutation[] = [
   {
@@ -19,7 +19,7 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
   {
     name: 'joins-unseen-house',
     why: 'A computer joins whichever house the code that it is handed belongs to.',
-    patches: [{ file: 'peer/http/auth/join-nearby.js', find: ' || storeOf(network) !== networkHash', replace: '' }],
+    patches: [{ file: 'peer/http/auth/join-nearby.ts', find: ' || storeOf(network) !== networkHash', replace: '' }],
     trace: { file: 'http/going-private', claim: 'a computer joins the chosen private one' },
   },
   {
@@ -27,7 +27,7 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     why: "An owner's earlier password still fetches the join code.",
     patches: [
       {
-        file: 'peer/user-data/accounts/join-records.js',
+        file: 'peer/user-data/accounts/join-records.ts',
         find: 'BINDING_BYTES, passwordHash)',
         replace: 'BINDING_BYTES)',
       },
@@ -37,7 +37,7 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
   {
     name: 'brings-songs-of-friend',
     why: "Copies of a friend's songs come along with one person's playlists.",
-    patches: [{ file: 'peer/core/networks/migration.js', find: 'move.withoutSongs ?', replace: 'false ?' }],
+    patches: [{ file: 'peer/core/networks/migration.ts', find: 'move.withoutSongs ?', replace: 'false ?' }],
     trace: { file: 'core/joining-alone', claim: 'only the named person comes along' },
   },
   {
@@ -45,7 +45,7 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     why: "Repeating an interrupted rebuild returns invitations without the owner's password.",
     patches: [
       {
-        file: 'peer/recovery/disk-data/disk-setup.js',
+        file: 'peer/recovery/disk-data/disk-setup.ts',
         find: ' && (await people.accounts.logIn(login.name, login.password))?.id === earlierOwner.id',
         replace: '',
       },

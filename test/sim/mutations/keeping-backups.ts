@@ -1,9 +1,9 @@
 // Faults that would remove a file from a backup disk, or count one that isn't there.
 import type { Mutation } from '../mutation.ts';
 
-const DELETIONS = 'peer/backup-disks/deletions.js';
-const TIDY = 'peer/backup-disks/tidy.js';
-const WRITER = 'storage/backup-disk/writer.js';
+const DELETIONS = 'peer/backup-disks/deletions.ts';
+const TIDY = 'peer/backup-disks/tidy.ts';
+const WRITER = 'storage/backup-disk/writer.ts';
 
 export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
@@ -16,7 +16,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     name: 'original-announced-as-copy',
     why: 'A song that plays from the backup disk counts as its own copy.',
     patches: [
-      { file: 'peer/backup-disks/disk-copies.js', find: '!this.#mayBeOriginal(payload, reader)', replace: 'true' },
+      { file: 'peer/backup-disks/disk-copies.ts', find: '!this.#mayBeOriginal(payload, reader)', replace: 'true' },
     ],
     trace: { file: 'backup-disks/shared-as-music', claim: "another computer's folder pauses the disk" },
   },
@@ -25,7 +25,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
     why: "A backup's songs go to the trash when its folder stops being shared.",
     patches: [
       {
-        file: 'peer/replication/own-registers.js',
+        file: 'peer/replication/own-registers.ts',
         find: 'return this.replaced({ song, file, cueTracks }, cueTracks, { isKept });',
         replace: ';',
       },
@@ -35,7 +35,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'replacement-taken-for-growth',
     why: 'A song that a longer one overwrites skips the trash, and leaves the disk.',
-    patches: [{ file: 'storage/scanner/growth.js', find: '=== description.payload', replace: '!== undefined' }],
+    patches: [{ file: 'storage/scanner/growth.ts', find: '=== description.payload', replace: '!== undefined' }],
     trace: {
       file: 'storage/scanner/growth',
       claim: 'a file is a replacement unless every byte of the old audio begins it',
@@ -68,7 +68,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'shared-audio-converted-once',
     why: 'A conversion loses the second file with the same audio.',
-    patches: [{ file: 'peer/backup-disks/convert-plan.js', find: 'files.every(', replace: 'files.some(' }],
+    patches: [{ file: 'peer/backup-disks/convert-plan.ts', find: 'files.every(', replace: 'files.some(' }],
     trace: { file: 'backup-disks/removing', claim: 'two files with the same audio are both converted' },
   },
   {

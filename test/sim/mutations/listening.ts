@@ -7,7 +7,7 @@ export const LISTENING_FAULTS: readonly Mutation[] = [
   {
     name: 'furthest-file-wins',
     why: 'A book continues in its last file that has a mark, instead of the one with the greatest stamp.',
-    patches: [{ file: 'lib/playback/book-progress.js', find: 'stampOf(one) < greatest', replace: 'stampOf(one) < 0' }],
+    patches: [{ file: 'lib/playback/book-progress.ts', find: 'stampOf(one) < greatest', replace: 'stampOf(one) < 0' }],
     trace,
   },
   {
@@ -15,7 +15,7 @@ export const LISTENING_FAULTS: readonly Mutation[] = [
     why: 'A place is stamped before those that its writer knew of.',
     patches: [
       {
-        file: 'lib/playback/progress.js',
+        file: 'lib/playback/progress.ts',
         find: 'Math.max(Math.round(heardAt), stamps.greatest + 1)',
         replace: 'Math.round(heardAt) || stamps.greatest + 1',
       },
@@ -27,7 +27,7 @@ export const LISTENING_FAULTS: readonly Mutation[] = [
     why: 'A paused queue resumes where it was, although its owner has listened elsewhere since.',
     patches: [
       {
-        file: 'lib/playback/start.js',
+        file: 'lib/playback/start.ts',
         find: '!progress || !recording',
         replace: "arrival.kind === 'resumes' || !progress || !recording",
       },
@@ -37,25 +37,25 @@ export const LISTENING_FAULTS: readonly Mutation[] = [
   {
     name: 'next-episode-starts-over',
     why: 'An episode that follows another starts at 0, although it was half heard.',
-    patches: [{ file: 'lib/playback/start.js', find: 'areOneBook(arrival.previous, recording)', replace: 'true' }],
+    patches: [{ file: 'lib/playback/start.ts', find: 'areOneBook(arrival.previous, recording)', replace: 'true' }],
     trace,
   },
   {
     name: 'late-place-always-counts',
     why: 'A phone that comes home replaces a place that was heard later.',
-    patches: [{ file: 'lib/playback/progress.js', find: '<= this.#stampsOf(recording).plausible', replace: '< 0' }],
+    patches: [{ file: 'lib/playback/progress.ts', find: '<= this.#stampsOf(recording).plausible', replace: '< 0' }],
     trace,
   },
   {
     name: 'hidden-song-plays-at-its-turn',
     why: 'A song that was hidden after it was queued still plays.',
-    patches: [{ file: 'lib/playback/next.js', find: 'entry.isPicked ||', replace: 'true ||' }],
+    patches: [{ file: 'lib/playback/next.ts', find: 'entry.isPicked ||', replace: 'true ||' }],
     trace,
   },
   {
     name: 'jukebox-plays-as-someone-else',
     why: "A music app replaces the songs of another person's queue, so its plays count for them.",
-    patches: [{ file: 'lib/playback/whose-queue.js', find: 'if (followed.isCallers)', replace: 'if (followed)' }],
+    patches: [{ file: 'lib/playback/whose-queue.ts', find: 'if (followed.isCallers)', replace: 'if (followed)' }],
     trace,
   },
 ];

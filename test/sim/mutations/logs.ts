@@ -2,12 +2,12 @@
 import type { Mutation, Patch } from '../mutation.ts';
 import { FORGOTTEN_TWICE, KEEPER_KILLED, KILLED_WHILE_RECEIVING, KILLED_WHILE_WRITING } from './scenarios.ts';
 
-const TRANSACTION = 'peer/replication/transaction.js';
-const LEDGER = 'peer/replication/ledger.js';
-const REPLICATION = 'peer/replication/replication.js';
-const MEMORY = 'test/sim/memory-operations.js';
-const PEER = 'test/sim/replicating-peer.js';
-const PUTS = '            this.#log(operation.origin, operation.epoch).set(operation.seq, operation.key);\n';
+const TRANSACTION = 'peer/replication/transaction.ts';
+const LEDGER = 'peer/replication/ledger.ts';
+const REPLICATION = 'peer/replication/replication.ts';
+const MEMORY = 'test/sim/memory-operations.ts';
+const PEER = 'test/sim/replicating-peer.ts';
+const PUTS = 'this.#log(operation.origin, operation.epoch).set(operation.seq, operation.key);\n';
 /** What is deleted leaves nothing behind. */
 const COLLECTS: Patch = {
   file: MEMORY,
@@ -41,8 +41,8 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
     patches: [
       {
         file: PEER,
-        find: "                return this.#reconcile();\n            case 'datagram':",
-        replace: `                this.#write(
+        find: "return this.#reconcile();\n      case 'datagram':",
+        replace: `this.#write(
                     this.store.registers('')
                         .filter(({ origin, key }) => origin === this.self && !key.startsWith(HOLDING) && key !== HERE_KEY)
                         .map(({ key, value }) => ({ key, value })), false);
@@ -65,12 +65,12 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
       COLLECTS,
       {
         file: TRANSACTION,
-        find: '        if (held)\n            foldWinner(this.digest, held);\n        foldWinner(this.digest, operation);',
-        replace: '        if (held?.value)\n            foldWinner(this.digest, held);\n        if (operation.value)\n            foldWinner(this.digest, operation);',
+        find: 'if (held) foldWinner(this.digest, held);\n    foldWinner(this.digest, operation);',
+        replace: 'if (held?.value) foldWinner(this.digest, held); if (operation.value) foldWinner(this.digest, operation);',
       },
       // what is not held counts as collected
       {
-        file: 'test/sim/look.js',
+        file: 'test/sim/look.ts',
         find: 'store.held([{ origin, key }])[0]',
         replace: "store.held([{ origin, key }])[0] ?? { origin, key, epoch: 'f', seq: 1, lamport: 2 ** 52, value: null }",
       },
@@ -94,7 +94,7 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
   {
     name: 'batches-unsynced',
     why: 'Batches are not synced: a crash loses any of the last ones, and keeps later ones that count on them.',
-    patches: [{ file: 'test/sim/disk.js', find: 'if (this.#model.syncless)', replace: 'if (this.#model)' }],
+    patches: [{ file: 'test/sim/disk.ts', find: 'if (this.#model.syncless)', replace: 'if (this.#model)' }],
     family: 'losses',
     seeds: 60,
   },
@@ -115,14 +115,14 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
   {
     name: 'kept-before-the-commit',
     why: "A peer says that it has another's write on its disk before it has.",
-    patches: [{ file: 'peer/replication/keeper.js', find: 'if (this.#head(origin, epoch) >= seq)', replace: 'if (seq > 0)' }],
+    patches: [{ file: 'peer/replication/keeper.ts', find: 'if (this.#head(origin, epoch) >= seq)', replace: 'if (seq > 0)' }],
     scenario: KEEPER_KILLED,
     seeds: 60,
   },
   {
     name: 'digest-of-vectors',
     why: 'The digest speaks of how far logs are held, and not of what is held.',
-    patches: [{ file: LEDGER, find: '    get digest() {\n        return this.#digest;', replace: '    get digest() {\n        return Buffer.concat([this.#root, this.#root, this.#root, this.#root]);' }],
+    patches: [{ file: LEDGER, find: 'return this.#digest;', replace: 'return Buffer.concat([this.#root, this.#root, this.#root, this.#root]);' }],
     seeds: 60,
   },
   {
@@ -149,7 +149,7 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
       { file: REPLICATION, find: 'import { forgetKey }', replace: 'import { HERE, forgetKey }' },
       {
         file: REPLICATION,
-        find: 'if (returned > 0 || isForgotten)\n            effects.push(...this.#reconcileSoon(now));',
+        find: 'if (returned > 0 || isForgotten) effects.push(...this.#reconcileSoon(now));',
         replace: `for (const { origin, key, lamport } of after) {
             if (origin === self || key !== forgetKey(self)) continue;
             effects.push(...this.#task({ kind: 'write', id: 0, changes: [{ key: 'here', value: HERE.encode({ answered: lamport }) }] }, now));

@@ -2,12 +2,12 @@
 import type { Mutation } from '../mutation.ts';
 import { ANSWER_FROM_THE_OLD_NETWORK, DATA_IS_LATE, EMPTY_NETWORKS_MEET, LISTENERS_MEET_A_STAR, OWN_WORDS_COME_BACK, PROOFS_ARE_REPLAYED, WORD_WHILE_LEAVING } from './scenarios.ts';
 
-const TRANSACTION = 'peer/replication/transaction.js';
-const LEDGER = 'peer/replication/ledger.js';
-const GOSSIP = 'peer/replication/gossip.js';
-const NETWORKS = 'peer/replication/networks.js';
-const REPLICATION = 'peer/replication/replication.js';
-const VERIFIER = 'peer/transport/boot-verifier.js';
+const TRANSACTION = 'peer/replication/transaction.ts';
+const LEDGER = 'peer/replication/ledger.ts';
+const GOSSIP = 'peer/replication/gossip.ts';
+const NETWORKS = 'peer/replication/networks.ts';
+const REPLICATION = 'peer/replication/replication.ts';
+const VERIFIER = 'peer/transport/boot-verifier.ts';
 
 export const MEETING_MUTATIONS: readonly Mutation[] = [
   {
@@ -21,8 +21,8 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
       },
       {
         file: TRANSACTION,
-        find: '        this.checkBase(delta);',
-        replace: `        this.checkBase(delta);
+        find: 'this.checkBase(delta);',
+        replace: `this.checkBase(delta);
         const isTooFar = delta.operations.some(({ lamport }) => lamport > this.#committed.clock.time + 2 ** 40);
         if (isTooFar) throw new PeerError('BAD_OPERATION', 'too far ahead');`,
       },
@@ -46,7 +46,7 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
         find: 'if (!clock.witness(operation.lamport, { own: operation.origin === self }))',
         replace: 'if (operation.origin === self && !clock.witness(operation.lamport, { own: true }))',
       },
-      { file: REPLICATION, find: '        clock.catchUp(lamport);\n', replace: '' },
+      { file: REPLICATION, find: 'clock.catchUp(lamport);', replace: '' },
     ],
     seeds: 60,
   },
@@ -60,13 +60,13 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
   {
     name: 'root-stale',
     why: 'The hash over all vectors is not kept up, so nobody notices that states differ.',
-    patches: [{ file: LEDGER, find: '        this.#root = root;\n', replace: '' }],
+    patches: [{ file: LEDGER, find: 'this.#root = root;', replace: '' }],
     seeds: 60,
   },
   {
     name: 'sync-never-ends',
     why: 'After the first pull a peer takes it for still going on.',
-    patches: [{ file: GOSSIP, find: '            state.syncing = null;\n', replace: '' }],
+    patches: [{ file: GOSSIP, find: 'state.syncing = null;', replace: '' }],
     seeds: 60,
   },
   {
@@ -128,7 +128,7 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
     why: 'Operations that came in one network and were not merged yet, be it that they wait for others, are merged in the next.',
     patches: [
       { file: LEDGER, find: "kind === 'append' || kind === 'apply' || kind === 'merge'", replace: "kind === 'apply' || kind === 'merge'" },
-      { file: GOSSIP, find: '            state.waiting.clear();\n            state.waitingCount = 0;\n', replace: '' },
+      { file: GOSSIP, find: 'state.waiting.clear();\n      state.waitingCount = 0;', replace: '' },
     ],
     scenario: WORD_WHILE_LEAVING,
     seeds: 60,

@@ -7,7 +7,7 @@ export const PEOPLE: readonly Mutation[] = [
     why: 'A playlist that was made private is shown again by a computer that had not heard of that.',
     patches: [
       {
-        file: 'peer/user-data/base/privacy-choice.js',
+        file: 'peer/user-data/base/privacy-choice.ts',
         find: 'isUnseen && choice.level > winner.level',
         replace: 'false',
       },
@@ -18,7 +18,7 @@ export const PEOPLE: readonly Mutation[] = [
     name: 'late-place-always-wins',
     why: 'A phone that returns home replaces a later place in a book with its own.',
     patches: [
-      { file: 'lib/playback/progress.js', find: 'return lateByMs !== undefined && ', replace: 'return false && ' },
+      { file: 'lib/playback/progress.ts', find: 'return lateByMs !== undefined && ', replace: 'return false && ' },
     ],
     trace: {
       file: 'user-data/progress',
@@ -29,7 +29,7 @@ export const PEOPLE: readonly Mutation[] = [
     name: 'successor-names-itself',
     why: "Any computer can take the right to reset an owner's password.",
     patches: [
-      { file: 'peer/http/routes/network.js', find: "(await accountOf(call))?.rank !== 'owner'", replace: 'false' },
+      { file: 'peer/http/routes/network.ts', find: "(await accountOf(call))?.rank !== 'owner'", replace: 'false' },
     ],
     trace: { file: 'user-data/retiring', claim: 'forget passes password resets on only for an owner' },
   },

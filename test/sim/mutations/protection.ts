@@ -1,7 +1,7 @@
 // Faults that would call a song protected when it isn't, or evict the spare that protects it.
 import type { Mutation } from '../mutation.ts';
 
-const RULE = 'peer/copies/protection/rule.js';
+const RULE = 'peer/copies/protection/rule.ts';
 
 export const PROTECTION: readonly Mutation[] = [
   {

@@ -6,14 +6,14 @@ export const STALLED_READS: readonly Mutation[] = [
     name: 'away-counts-as-damaged',
     why: 'A share that drops marks its files as damaged.',
     patches: [
-      { file: 'storage/files/verify-original.js', find: 'await isDiskToBlame(file.path, error)', replace: 'false' },
+      { file: 'storage/files/verify-original.ts', find: 'await isDiskToBlame(file.path, error)', replace: 'false' },
     ],
     trace: { file: 'verification/faulty-disks', claim: 'a read error is damage only while the folder works' },
   },
   {
     name: 'time-zone-hides-damage',
     why: 'After a change of time zone, a damaged file on FAT replaces the good song.',
-    patches: [{ file: 'storage/files/file-times.js', find: 'shift % QUARTER_HOUR_MS === 0', replace: 'false' }],
+    patches: [{ file: 'storage/files/file-times.ts', find: 'shift % QUARTER_HOUR_MS === 0', replace: 'false' }],
     trace: { file: 'verification/faulty-disks', claim: 'a shift by quarter hours does not hide damage' },
   },
 ];

@@ -7,7 +7,7 @@ export const STARTUP_FAULTS: readonly Mutation[] = [
     why: 'A peer that hears the coordinator while it is starting holds an election anyway.',
     patches: [
       {
-        file: 'peer/coordination/election.js',
+        file: 'peer/coordination/election.ts',
         find: 'this.#view === null ? this.#listen(input.now) : []',
         replace: 'this.#listen(input.now)',
       },

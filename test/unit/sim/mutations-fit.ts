@@ -1,16 +1,17 @@
-// Mutations patch exact lines of the built code, and name tests. This quick check notices when a change or a move
+// Mutations patch exact lines of the sources, and name tests. This quick check notices when a change or a move
 // leaves one behind.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { MUTANTS } from '../../household/mutants.ts';
+import { LIAR } from '../../lab/liar.ts';
 import { broken } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
 import { testFileOf } from '../../sim/named-test.ts';
 
 const TOP_LEVEL_TITLE = /^(?:await |for .*\n  )?(?:t\.)?test\(\s*(['"`])((?:\\.|(?!\1).)*)\1/gm;
 
-t.test('every mutation fits the code', async (t) => {
-  for (const mutation of [...MUTATIONS, ...MUTANTS]) t.doesNotThrow(() => broken(mutation), mutation.name);
+t.test('every mutation fits the code, and leaves it valid TypeScript', async (t) => {
+  for (const mutation of [...MUTATIONS, ...MUTANTS, LIAR]) t.doesNotThrow(() => broken(mutation), mutation.name);
 });
 
 t.test('every mutation has its own name, and either seeds or a test', async (t) => {
@@ -21,7 +22,7 @@ t.test('every mutation has its own name, and either seeds or a test', async (t) 
 t.test('every test that a mutation names exists', async (t) => {
   for (const { name, trace } of MUTATIONS) {
     if (!trace) continue;
-    const source = readFileSync(`${testFileOf(trace)}.ts`, 'utf8');
+    const source = readFileSync(testFileOf(trace), 'utf8');
     const titles = Array.from(source.matchAll(TOP_LEVEL_TITLE), ([, , title = '']) => title.replaceAll('\\', ''));
     t.equal(titles.filter((title) => title.includes(trace.claim)).length, 1, `${name}: ${trace.claim}`);
   }

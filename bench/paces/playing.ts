@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { Millis } from '../../lib/time.ts';
 import { findChromium } from '../../test/fixtures/chromium.ts';
-import { EIGHTH, releasedProgramWithWebApp } from '../../test/fixtures/released.ts';
+import { EIGHTH, releasedProgram } from '../../test/fixtures/released.ts';
 import { startAvahi } from '../../test/lab/avahi.ts';
 import { openBrowser } from '../../test/lab/browser.ts';
 import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
@@ -151,7 +151,7 @@ function report(current: PlayingHouse, released: PlayingHouse): void {
 }
 
 export async function measurePlaying(durationMs: Millis): Promise<void> {
-  const program = releasedProgramWithWebApp(EIGHTH);
+  const program = releasedProgram(EIGHTH);
   const endAt = Date.now() + durationMs;
   const houses = await Promise.all([
     PlayingHouse.open({ name: 'playing' }),

@@ -10,7 +10,7 @@ import { deletedOn, fill, inodesOn, musicOn, onDisk, song } from '../fixtures/ba
 import { Browser } from '../fixtures/clients/browser.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgramWithWebApp, SEVENTH } from '../fixtures/released.ts';
+import { releasedMissing, releasedProgram, SEVENTH } from '../fixtures/released.ts';
 import { home } from '../fixtures/whole-peer.ts';
 import { addAccounts, logInBoth, type Logins, type Running, start, upgrade } from '../fixtures/houses/upgraded.ts';
 import { until } from '../lab/until.ts';
@@ -100,7 +100,7 @@ const hasStored = async (phone: Phone, app: string): Promise<boolean> =>
 const options = { skip: withChromium.skip || releasedMissing() };
 t.test(`a private house of ${SEVENTH} loses nothing in the upgrade`, options, async (t) => {
   // Two computers of 0.7 form a private house.
-  const released = releasedProgramWithWebApp(SEVENTH);
+  const released = releasedProgram(SEVENTH);
   const tones = await toneHouse(t, [ALBUM]);
   await tones.peer.stop();
   const albumPath = tones.albumPath(ALBUM.name);

@@ -10,7 +10,7 @@ import { Browser } from '../fixtures/clients/browser.ts';
 import { PASSWORD } from '../fixtures/private-house.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
-import { releasedMissing, releasedProgramWithWebApp, SIXTH } from '../fixtures/released.ts';
+import { releasedMissing, releasedProgram, SIXTH } from '../fixtures/released.ts';
 import { home } from '../fixtures/whole-peer.ts';
 import { start, upgrade } from '../fixtures/houses/upgraded.ts';
 import { until } from '../lab/until.ts';
@@ -86,7 +86,7 @@ async function checkRestore(t: Test, disk: string, files: object, contents: Cont
 
 const options = { skip: withChromium.skip || releasedMissing() };
 t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, async (t) => {
-  const released = releasedProgramWithWebApp(SIXTH);
+  const released = releasedProgram(SIXTH);
   const tones = await toneHouse(t, [ALBUM]);
   await tones.peer.stop();
   const laptopHome = await home(t);

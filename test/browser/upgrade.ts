@@ -8,14 +8,7 @@ import { PROGRAM, quickly } from '../fixtures/command.ts';
 import { hashesIn } from '../fixtures/computer.ts';
 import { playlistsOn } from '../fixtures/music/followed-playlist.ts';
 import { eventually, Listener } from '../fixtures/clients/listener.ts';
-import {
-  FIFTH,
-  FOURTH,
-  releasedMissing,
-  releasedProgramWithWebApp,
-  type Started,
-  startProgram,
-} from '../fixtures/released.ts';
+import { FIFTH, FOURTH, releasedMissing, releasedProgram, type Started, startProgram } from '../fixtures/released.ts';
 import { GROUP, home, networkNamed } from '../fixtures/whole-peer.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { logInWithForm } from './app-parts/login.ts';
@@ -46,7 +39,7 @@ for (const release of [FOURTH, FIFTH] as const)
         await eventually(async () => (await apiOf(computer).get('search')).total, 2);
       };
 
-      for (const computer of homes.keys()) await start(computer, releasedProgramWithWebApp(release));
+      for (const computer of homes.keys()) await start(computer, releasedProgram(release));
       const phone = await Phone.start(t, tones, running[0]!.http);
       await phone.page.goto('about:blank');
       await apiOf(1).post('network/join', { code: (await apiOf(0).post('network/close', {})).code });

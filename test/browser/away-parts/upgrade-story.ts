@@ -12,7 +12,7 @@ import { Browser } from '../../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { EIGHTH, NINTH, releasedMissing, releasedProgramWithWebApp } from '../../fixtures/released.ts';
+import { EIGHTH, NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { addAccounts, logInBoth, type Logins, start, update, upgrade } from '../../fixtures/houses/upgraded.ts';
@@ -193,7 +193,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
   const originals = await allFiles();
 
   // Two computers of the release form a private house.
-  const released = releasedProgramWithWebApp(release);
+  const released = releasedProgram(release);
   let [laptop, desk] = await Promise.all([start(t, released, laptopHome), start(t, released, deskHome)]);
   const phone = await Phone.start(t, tones, laptop.http);
   await phone.page.goto('about:blank');

@@ -2,7 +2,7 @@
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -12,7 +12,7 @@ const SONGS_EACH = 20;
 for (const isOldDirector of [true, false]) {
   const title = `all songs are copied when 0.9 ${isOldDirector ? 'plans the copies' : 'only copies'}`;
   t.test(title, { skip: releasedMissing() }, async (t) => {
-    const program = releasedProgram();
+    const program = releasedProgram(NINTH);
     const folders = await home(t);
     const old = await home(t);
     for (let i = 0; i < SONGS_EACH; i++)

@@ -18,7 +18,7 @@ import { carryOut } from '../../fixtures/command.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -561,7 +561,7 @@ t.test('release 0.9 passes on whose backup was restored, and opens it', { skip: 
   const { music, data } = await home(t);
   const group = `${GROUP.host}:${GROUP.port}`;
   const args = [music, '--data', data, '--network', networkOf(t), '--group', group];
-  const { http } = await startProgram(t, releasedProgram(), args);
+  const { http } = await startProgram(t, releasedProgram(NINTH), args);
   const authorization = `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`;
   const older = async (path: string, body?: object): Promise<any> => {
     const headers = { authorization, 'content-type': 'application/json' };

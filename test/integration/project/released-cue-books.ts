@@ -26,8 +26,8 @@ t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { ski
     await writeFile(join(music, 'rip.cue'), bookSheet('rip.m4a', TITLES).replace('Gale', i === 0 ? 'Gale' : 'Tide'));
   }
   const [outdated, { api: old }] = await Promise.all([
-    start(releasedProgram(), 'attic', attic),
-    start(releasedProgram(), 'cellar', cellar),
+    start(releasedProgram(NINTH), 'attic', attic),
+    start(releasedProgram(NINTH), 'cellar', cellar),
   ]);
 
   const before = outdated.api;

@@ -12,7 +12,7 @@ const isInBook = (_: unknown, i: number): boolean => i % 8 === 0;
 const songSeconds = Array.from({ length: 17 }, (_, i) => (isInBook(_, i) ? 100 : 0.1));
 
 t.test(`a book passes between ${NINTH} and this version`, { skip: mpvMissing || releasedMissing() }, async (t) => {
-  const shared = { network: networkOf(t), songSeconds, genre: 'Audiobook', program: releasedProgram() };
+  const shared = { network: networkOf(t), songSeconds, genre: 'Audiobook', program: releasedProgram(NINTH) };
   const [old, outdated] = await Promise.all([
     PlaybackProgram.start(t, { ...shared, name: 'old', isSpeaker: true }),
     PlaybackProgram.start(t, { ...shared, name: 'updated' }),

@@ -17,7 +17,7 @@ async function startBoth(t: Test, speakerOn: 'old' | 'current') {
     PlaybackProgram.start(t, {
       ...shared,
       name: 'old',
-      program: releasedProgram(),
+      program: releasedProgram(NINTH),
       isSpeaker: speakerOn === 'old',
     }),
     PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: speakerOn === 'current' }),

@@ -3,7 +3,7 @@ import t from 'tap';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
@@ -68,7 +68,7 @@ t.test('a house of 0.9 is updated one computer at a time', { skip: releasedMissi
     const titles = Array.from({ length: ROUNDS }, (_, round) => titleOf(name, round));
     await fill(folders.music, Object.fromEntries(titles.map((title) => [`${title}.wav`, songOf(title)])));
     if (name !== 'porch') await fill(folders.music, { 'Long.wav': LONG_SONG });
-    return start(name, releasedProgram(), folders);
+    return start(name, releasedProgram(NINTH), folders);
   };
   let [attic, hall, porch] = await Promise.all([install('attic'), install('hall'), install('porch')]);
   type Running = typeof attic;

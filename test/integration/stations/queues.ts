@@ -10,7 +10,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -55,7 +55,7 @@ t.test(
     const shared = { network: networkOf(t), songSeconds: [2, 60] };
     const [current, old] = await Promise.all([
       PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: true }),
-      PlaybackProgram.start(t, { ...shared, name: 'old', program: releasedProgram() }),
+      PlaybackProgram.start(t, { ...shared, name: 'old', program: releasedProgram(NINTH) }),
     ]);
     const [[short, long], speaker] = await Promise.all([current.songs(), current.speaker()]);
     const { port, routes, paths, sockets } = await stationServer(t);

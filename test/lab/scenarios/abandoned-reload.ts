@@ -6,7 +6,7 @@ import { chromium, type Page } from 'playwright-core';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
-import { EIGHTH, releasedMissing, releasedProgramWithWebApp } from '../../fixtures/released.ts';
+import { EIGHTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { launchOptions } from '../browser.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
@@ -39,7 +39,7 @@ t.test('a reload that is given up leaves the offline app', { skip: missing }, as
   const folders = [musicFolder(study)];
   const tags = { title: 'Tone', artist: 'Nora Feld', album: ALBUM };
   writeFileSync(join(musicFolder(study), 'tone.wav'), wav({ seconds: 2, tags }));
-  let peer = await startPeer(study, { folders, program: releasedProgramWithWebApp(EIGHTH) });
+  let peer = await startPeer(study, { folders, program: releasedProgram(EIGHTH) });
 
   const options = { ...launchOptions(phone, browser as string), ...PHONE, reducedMotion: 'reduce' } as const;
   const context = await chromium.launchPersistentContext(join(phone.directory, 'profile'), options);

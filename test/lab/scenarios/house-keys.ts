@@ -4,7 +4,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
@@ -22,7 +22,7 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
   generate(lab.hosts, { each: 2, soundBytes: 2_000 });
   const start = (host: Host, program?: string): Promise<Peer> =>
     startPeer(host, { folders: [musicFolder(host)], args: NO_COPIES, ...(program !== undefined && { program }) });
-  const peers = (await Promise.all([start(attic), start(hall), start(cellar, releasedProgram())])) as [
+  const peers = (await Promise.all([start(attic), start(hall), start(cellar, releasedProgram(NINTH))])) as [
     Peer,
     Peer,
     Peer,

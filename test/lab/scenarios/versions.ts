@@ -37,7 +37,7 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
     () => status(today),
     ({ election }) => election === 'coordinating',
   );
-  const old = await start(attic, { program: releasedProgram() });
+  const old = await start(attic, { program: releasedProgram(NINTH) });
 
   /** @returns songs that do not come from this peer as they are on the disk that they were put on */
   const wrongOn = async (peer: Peer, wanted: readonly Original[]): Promise<string[]> => {

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { COMMITS, FIFTH, releasedProgram } from '../../../fixtures/released.ts';
+import { FIFTH, releasedProgram } from '../../../fixtures/released.ts';
 import { debianMirror, fetchKernel } from '../../parts/debian.ts';
 import { ROOT } from '../../parts/downloads.ts';
 
@@ -47,8 +47,6 @@ function buildSystem(): void {
 /** Bundles release 0.5 with its own script, because hundreds of files would take minutes to load under emulation. */
 function releasedBundle(): string {
   const folder = join(releasedProgram(FIFTH), '../../..');
-  const input = execFileSync('git', ['archive', COMMITS[FIFTH], 'scripts/*.mjs', 'LICENSE'], { cwd: ROOT });
-  execFileSync('tar', ['--extract'], { cwd: folder, input });
   execFileSync(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
   return join(folder, 'build/program');
 }

@@ -5,8 +5,7 @@ export class KeyedQueue {
   readonly #queues = new Map<string, SerialQueue>();
 
   run<T>(key: string, task: () => Promise<T>): Promise<T> {
-    const queue = this.#queues.get(key) ?? new SerialQueue();
-    this.#queues.set(key, queue);
+    const queue = this.#queues.getOrInsertComputed(key, () => new SerialQueue());
     const result = queue.run(task);
     const last = queue.settled();
     void last.then(() => queue.settled() === last && this.#queues.delete(key));

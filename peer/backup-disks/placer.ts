@@ -203,9 +203,7 @@ export class Placer<T extends Placement> {
 
   #keyOf(sidecar: Sidecar, stem: string, batch: Batch): Promise<string> {
     const id = `${sidecar.content} ${stem}`;
-    const key = batch.sidecars.get(id) ?? this.#stageSidecar(sidecar, stem, batch);
-    batch.sidecars.set(id, key);
-    return key;
+    return batch.sidecars.getOrInsertComputed(id, () => this.#stageSidecar(sidecar, stem, batch));
   }
 
   async #stageSidecar(sidecar: Sidecar, stem: string, batch: Batch): Promise<string> {

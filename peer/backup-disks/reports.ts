@@ -260,9 +260,8 @@ export class DiskReports {
         }
 
         const disksKey = ids.join(' ');
-        const songsByDisks = groups.get(holdersKey(song)) ?? new Map<string, number>();
+        const songsByDisks = groups.getOrInsertComputed(holdersKey(song), () => new Map<string, number>());
         songsByDisks.set(disksKey, (songsByDisks.get(disksKey) ?? 0) + 1);
-        groups.set(holdersKey(song), songsByDisks);
       }
     }
 
@@ -273,8 +272,7 @@ export class DiskReports {
 
   #updateTimeLeft(disk: ConnectedDisk | undefined, tally: Tally): void {
     if (!disk) return;
-    const timeLeft = this.#timesLeft.get(disk) ?? new TimeLeft();
-    this.#timesLeft.set(disk, timeLeft);
+    const timeLeft = this.#timesLeft.getOrInsertComputed(disk, () => new TimeLeft());
     timeLeft.update(this.#options.clock.now(), disk.state === 'copying' ? tally.bytesLeft : 0);
     if (timeLeft.seconds !== undefined) tally.secondsLeft = timeLeft.seconds;
   }

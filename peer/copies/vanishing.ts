@@ -62,8 +62,7 @@ export function vanishingIn(library: Library, isVanishing: (holders: Holders) =>
   const vanishing = new Set(library.holderCounts.map(([holders]) => holders).filter(isVanishing));
   const key = JSON.stringify([library.version, library.filesVersion, library.holdersVersion, ...vanishing]);
 
-  const kept = results.get(library) ?? new LRUCache({ max: RESULTS_KEPT });
-  results.set(library, kept);
+  const kept = results.getOrInsertComputed(library, () => new LRUCache({ max: RESULTS_KEPT }));
   const songs = library.mainEntries((holders) => vanishing.has(holders));
   const result = kept.get(key) ?? inTurns(sumUp(songs, library));
   kept.set(key, result);

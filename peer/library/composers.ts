@@ -33,8 +33,7 @@ function addTrack(spellings: Spellings, song: LibrarySong | undefined): void {
   if (song === undefined || isAudiobook(song)) return;
 
   for (const name of song.furtherDetails.composers) {
-    if (!spellings.has(name)) spellings.set(name, []);
-    spellings.get(name)?.push(song.row);
+    spellings.getOrInsert(name, []).push(song.row);
   }
 }
 

@@ -40,8 +40,9 @@ export function followingInSteps<T>({
     async prepare(library) {
       const known = values.get(library);
       if (known && library.changesSince(known.version)) return;
-      const building = builds.get(library) ?? rebuild(library).finally(() => builds.delete(library));
-      builds.set(library, building);
+      const building = builds.getOrInsertComputed(library, () =>
+        rebuild(library).finally(() => builds.delete(library)),
+      );
       await building;
     },
     of(library) {
@@ -59,8 +60,7 @@ export function followingInSteps<T>({
 export function followingByKey<T>(keysMax: number): (library: Library, key: string, follower: Follower<T>) => T {
   const all = new WeakMap<Library, LRUCache<string, { readonly version: number; readonly value: T }>>();
   return (library, key, { build, update }) => {
-    let values = all.get(library);
-    if (values === undefined) all.set(library, (values = new LRUCache({ max: keysMax })));
+    const values = all.getOrInsertComputed(library, () => new LRUCache({ max: keysMax }));
     let known = values.get(key);
     values.delete(key);
     if (known?.version !== library.version) {

@@ -111,8 +111,7 @@ function findAlbumsApart(library: Library): AlbumsApart {
     const album = track.album?.of ?? library.otherSongs(otherSongsIdOf(track.artists[0]?.of.id));
     if (!album) continue;
 
-    const apart = albums.get(album) ?? { ids: new Set(), tracks: 0 };
-    albums.set(album, apart);
+    const apart = albums.getOrInsertComputed(album, () => ({ ids: new Set(), tracks: 0 }));
     apart.tracks += 1;
     for (const id of ids) apart.ids.add(id);
   }

@@ -70,9 +70,9 @@ export function tally<Counts>(
 ): Promise<Counts> {
   const period = openEnded(asked, history);
   const key = `${name} ${period.from} ${period.to}`;
-  const all = tallies.get(library) ?? new LRUCache<string, Tally>({ max: TALLIES_MAX });
+  const all = tallies.getOrInsertComputed(library, () => new LRUCache<string, Tally>({ max: TALLIES_MAX }));
   const kept = all.get(key) ?? { updates: new SerialQueue() };
-  tallies.set(library, all.set(key, kept));
+  all.set(key, kept);
 
   function* catchUp(): Steps<Counts> {
     const { version } = library;

@@ -110,9 +110,7 @@ export class PlaylistTotals {
 
   /** The recordings of a playlist's songs, by the ids that stand for them. */
   recordingsOf({ songs }: Totals, { recordings }: Library): ReadonlySet<SongId> {
-    const ids = this.#recordings.get(songs) ?? new Set(songs.map((song) => recordings.idOf(song)));
-    this.#recordings.set(songs, ids);
-    return ids;
+    return this.#recordings.getOrInsertComputed(songs, () => new Set(songs.map((song) => recordings.idOf(song))));
   }
 
   #current(id: PlaylistId, selected: readonly SongId[] | undefined, sources: Sources): Totals {

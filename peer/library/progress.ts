@@ -154,9 +154,7 @@ class StoredPlaces implements StoredProgress {
   }
 
   marksOf(id: string): Marks {
-    const marks = this.#marks.get(id) ?? marksOf(this.#stores.people, this.#profile, id as SongId);
-    this.#marks.set(id, marks);
-    return marks;
+    return this.#marks.getOrInsertComputed(id, () => marksOf(this.#stores.people, this.#profile, id as SongId));
   }
 
   partsOf(recording: Recording): readonly Recording[] {
@@ -164,13 +162,11 @@ class StoredPlaces implements StoredProgress {
     const album = recording.book === undefined ? undefined : library.album(recording.book);
     if (album === undefined) return [recording];
 
-    const parts =
-      this.#parts.get(album.id) ??
+    return this.#parts.getOrInsertComputed(album.id, () =>
       inPlayingOrder(album.songs)
         .map((song) => toRecording(song, library))
-        .filter(({ book }) => book !== undefined);
-    this.#parts.set(album.id, parts);
-    return parts;
+        .filter(({ book }) => book !== undefined),
+    );
   }
 }
 

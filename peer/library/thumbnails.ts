@@ -132,7 +132,5 @@ const afterFailure = (error: unknown): Uint8Array | null => (codeOf(error) === '
 
 /** Joins the running job of that name, or starts it. */
 function shared<T>(running: Map<string, Promise<T>>, name: string, job: () => Promise<T>): Promise<T> {
-  const result = running.get(name) ?? job().finally(() => running.delete(name));
-  running.set(name, result);
-  return result;
+  return running.getOrInsertComputed(name, () => job().finally(() => running.delete(name)));
 }

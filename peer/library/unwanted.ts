@@ -91,9 +91,9 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
 
   const known = lookupsIn(library).tracksByComputers;
   const key = computers.toSorted().join();
-  const tracks = known.get(key) ?? computers.flatMap((one) => [...musicOn(library, one).songIds()].filter(isOnlyThere));
-  known.set(key, tracks);
-  return tracks;
+  return known.getOrInsertComputed(key, () =>
+    computers.flatMap((one) => [...musicOn(library, one).songIds()].filter(isOnlyThere)),
+  );
 }
 
 const hasEverything = ({ ids }: LibraryScope, library: Library): boolean =>
@@ -110,9 +110,7 @@ function tracksOutside(scope: LibraryScope, library: Library): readonly SongId[]
     return Array.from(rows, (row) => library.idAt(row));
   };
   const known = lookupsIn(library).tracksOutside;
-  const tracks = known.get(scopeKey(scope)) ?? find();
-  known.set(scopeKey(scope), tracks);
-  return tracks;
+  return known.getOrInsertComputed(scopeKey(scope), find);
 }
 
 /** The libraries that a pick comes from. One that starts from some songs stays in their libraries. If some of them are

@@ -42,7 +42,7 @@ export function lrclibPaths(file: FileDescription): LrclibPaths | undefined {
   const { album } = splitDisc(tagged('album'));
   const exact = new Set([pathOf(title, artist, album), pathOf(title, artist), pathOf(title, mainArtist)]);
   const plain = new Set([mainArtist, firstArtist(mainArtist)].map((name) => pathOf(plainTitle(title) || title, name)));
-  return { exact: [...exact], plain: [...plain].filter((path) => !exact.has(path)) };
+  return { exact: [...exact], plain: [...plain.difference(exact)] };
 }
 
 function parseTrack(body: Buffer): Readonly<Record<string, unknown>> {

@@ -272,8 +272,7 @@ export class LoudnessMeter {
   async #measure(item: Unmeasured, library: Library, reader: SoundReader): ReturnType<typeof measureSong> {
     const song = entryOf(item, library);
     if (!song) return undefined;
-    const running = this.#running.get(item.id) ?? measureSong(song, reader, this.#options);
-    this.#running.set(item.id, running);
+    const running = this.#running.getOrInsertComputed(item.id, () => measureSong(song, reader, this.#options));
     return running.finally(() => this.#running.delete(item.id));
   }
 

@@ -24,7 +24,7 @@ const speakersWithout = (off: PeerId, activities: Activities): ReadonlySet<Devic
 /** The speakers that become unavailable without `off`: its own, and any that no other computer can reach. */
 export function strandedSpeakers(off: PeerId, activities: Activities): readonly DeviceId[] {
   const left = speakersWithout(off, activities);
-  return [...speakersOf(activities.values())].filter((speaker) => !left.has(speaker));
+  return [...speakersOf(activities.values()).difference(left)];
 }
 
 /** The alarms that can ring now, and would have neither their speaker nor their fallback. */

@@ -59,8 +59,7 @@ export class QueuePlaces {
     const recordingOfEntry = ({ song }: QueueEntry): Recording | undefined => this.recordingOf(song);
     if (profile === PARTY.profile) return { progress: undefined, recordingOf: recordingOfEntry };
 
-    const progress = this.#progress.get(profile) ?? progressOf(profile, this.#stores);
-    this.#progress.set(profile, progress);
+    const progress = this.#progress.getOrInsertComputed(profile, () => progressOf(profile, this.#stores));
     return { progress, recordingOf: recordingOfEntry };
   }
 

@@ -159,8 +159,7 @@ export class CooccurrenceModel {
   }
 
   async #build(times: TimesOfSongs): Promise<Sittings> {
-    const building = this.#building.get(times) ?? this.#options.build(times);
-    this.#building.set(times, building);
+    const building = this.#building.getOrInsertComputed(times, () => this.#options.build(times));
     const archive = await building.finally(() => this.#building.delete(times));
     return withLater(indexed(archive), times, playsFrom(times, archive.before).later);
   }

@@ -52,8 +52,7 @@ export function recommendationsService({ mixes, archive, builder }: ServiceOptio
       const found = await archive(profile);
       if (found === undefined) return null;
 
-      const bytes = encoded.get(found) ?? encodeArchive(found);
-      encoded.set(found, bytes);
+      const bytes = encoded.getOrInsertComputed(found, () => encodeArchive(found));
       return [found.fingerprint, bytes.length, bytes.subarray(offset, offset + PART_BYTES)];
     },
   };

@@ -17,8 +17,7 @@ export function packLists(lists: Iterable<readonly SongId[]>): PackedLists {
   for (const list of lists) {
     if (list.length < 2) continue;
     for (const song of list) {
-      let row = rows.get(song);
-      if (row === undefined) rows.set(song, (row = rows.size));
+      const row = rows.getOrInsert(song, rows.size);
       members.push(row);
     }
     members.push(END);

@@ -32,7 +32,7 @@ export class AlbumFolders {
   add(member: FolderMember, folder: string): void {
     for (const origin of originsOf(member)) if (!this.#byOrigin.has(origin)) this.#byOrigin.set(origin, folder);
     const key = this.#keyOf(folder);
-    this.#songsIn.set(key, (this.#songsIn.get(key) ?? new Set<string>()).add(member.song));
+    this.#songsIn.getOrInsertComputed(key, () => new Set<string>()).add(member.song);
   }
 
   /** Gives each song a folder, which is "." for the top. Folders with a song in common are one album, as with mirrors. */

@@ -49,8 +49,7 @@ export class BookFolders {
     for (let number = 1; ; number++) {
       const albumFolder = number === 1 ? name : `${name} (${number})`;
       const key = `${shelf}/${artistFolder}/${albumFolder}`.toLowerCase();
-      const parts = this.#partsByPath.get(key) ?? new Map<string, string>();
-      this.#partsByPath.set(key, parts);
+      const parts = this.#partsByPath.getOrInsertComputed(key, () => new Map<string, string>());
       if ((parts.get(positionOf(file)) ?? file.song) === file.song) return { artistFolder, albumFolder, parts };
     }
   }

@@ -71,9 +71,7 @@ export class LibraryRestore implements RestoreSource {
   #target(root: string): NamedFolder {
     const { destinationsOf, notes } = this.#options;
     const followsLinks = !destinationsOf;
-    const target = this.#targets.get(root) ?? new NamedFolder(root, this.problems, { followsLinks, notes });
-    this.#targets.set(root, target);
-    return target;
+    return this.#targets.getOrInsertComputed(root, () => new NamedFolder(root, this.problems, { followsLinks, notes }));
   }
 
   async #sourceOf(planned: PlannedFile): Promise<Source | undefined> {

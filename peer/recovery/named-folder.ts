@@ -222,9 +222,7 @@ export class NamedFolder {
   }
 
   #spelled(path: string): string {
-    const spelling = this.#spellings.get(path.toLowerCase()) ?? path;
-    this.#spellings.set(path.toLowerCase(), spelling);
-    return spelling;
+    return this.#spellings.getOrInsert(path.toLowerCase(), path);
   }
 
   /** Calls `use` with the path in a spelling that the disk accepts, after creating its folders if `creates` is set.

@@ -58,8 +58,9 @@ export class ServiceProcess<Request extends object> {
     if (this.#isClosed) throw new PeerError('CLOSED', 'the service has stopped');
     try {
       return await this.#helper.use((running) => {
-        const connection = this.#connections.get(running) ?? { ask: (request: Request) => valueOf(running, request) };
-        this.#connections.set(running, connection);
+        const connection = this.#connections.getOrInsertComputed(running, () => ({
+          ask: (request: Request) => valueOf(running, request),
+        }));
         return job(connection);
       });
     } catch (error) {

@@ -30,8 +30,10 @@ export const service: Service = {
     const name = comparable(check.text(typed, PROFILE_CHARACTERS_MAX));
     const now = performance.now();
     for (const [old, { until }] of taken) if (until <= now || taken.size >= NAMES_MAX) taken.delete(old);
-    const found = taken.get(name) ?? { account: check.text(account, ACCOUNT_DIGITS), until: now + TAKEN_MS };
-    taken.set(name, found);
+    const found = taken.getOrInsertComputed(name, () => ({
+      account: check.text(account, ACCOUNT_DIGITS),
+      until: now + TAKEN_MS,
+    }));
     return found.account;
   },
   health: () => ({ healthy: true }),

@@ -174,8 +174,7 @@ export class SongFetch {
 
   /** Requests a chunk that a reader will need. Each call must be paired with `release`. */
   want(index: number, { isBackground = false } = {}): void {
-    const wanted = this.#wanted.get(index) ?? new WantedChunk(index);
-    this.#wanted.set(index, wanted);
+    const wanted = this.#wanted.getOrInsertComputed(index, () => new WantedChunk(index));
     wanted.readers += 1;
     if (!isBackground) this.#raisePriority();
     this.#sendRequests();

@@ -142,8 +142,7 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
       if (!deleted.has(key)) return merge(record);
 
       if (lacking.size === 0) context.atEnd(report);
-      const ofSong = lacking.get(record.song + record.profile) ?? [];
-      lacking.set(record.song + record.profile, ofSong);
+      const ofSong = lacking.getOrInsert(record.song + record.profile, []);
       ofSong.push(record);
       return [];
     };

@@ -169,9 +169,7 @@ export class ImportedPlays {
 
   #of(song: SongId): Recording {
     const id = this.#people.imports.writer.recordings.idOf(song);
-    const recording = this.#recordings.get(id) ?? { stored: [], listed: [] };
-    this.#recordings.set(id, recording);
-    return recording;
+    return this.#recordings.getOrInsertComputed(id, () => ({ stored: [], listed: [] }));
   }
 
   /** The changes that make a recording's imported plays equal to what the `kept` entries add up to. */

@@ -168,8 +168,10 @@ export const hiddenBackup = markBackup({
   existing: ({ people, library }) => {
     const idsByProfile = new Map<Profile, ReadonlySet<string>>();
     return ({ profile, what, id }) => {
-      const ids = idsByProfile.get(profile) ?? new Set(people.hidden.of(profile).map((thing) => thing.id));
-      idsByProfile.set(profile, ids);
+      const ids = idsByProfile.getOrInsertComputed(
+        profile,
+        () => new Set(people.hidden.of(profile).map((thing) => thing.id)),
+      );
       if (what === 'song') return ids.has(library.recordings.idOf(id as SongId));
       return ids.has(what === 'album' || what === 'artist' ? (library[what](id)?.id ?? id) : id);
     };

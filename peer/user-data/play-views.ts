@@ -56,7 +56,7 @@ function* grouped(from: History, recordings: SongRelations, earlier: Grouped | u
     const id = idOf(song);
     if (known || id !== song) changed.add(id);
     if (id !== song) {
-      otherIds.set(id, (otherIds.get(id) ?? new Set<SongId>()).add(song));
+      otherIds.getOrInsertComputed(id, () => new Set<SongId>()).add(song);
       changes.set(song, undefined);
     }
   });

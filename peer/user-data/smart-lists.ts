@@ -183,6 +183,6 @@ async function namesOfLists(people: People, owner: Profile): Promise<ListNames> 
     }
   }
 
-  listNames.set(all, (listNames.get(all) ?? new Map()).set(owner, { version, names }));
+  listNames.getOrInsertComputed(all, () => new Map()).set(owner, { version, names });
   return names;
 }

@@ -31,9 +31,9 @@ export class Locator {
 
   /** False if the folder, or one above it, is a link. */
   isFolder(path: string): Promise<boolean> {
-    const isFolder = this.#isFolder.get(path) ?? this.#statOf(path).then((stats) => stats?.isDirectory() === true);
-    this.#isFolder.set(path, isFolder);
-    return isFolder;
+    return this.#isFolder.getOrInsertComputed(path, () =>
+      this.#statOf(path).then((stats) => stats?.isDirectory() === true),
+    );
   }
 
   async #statOf(path: string): Promise<Stats | undefined> {
@@ -43,8 +43,7 @@ export class Locator {
   async #spellingsOf(path: string): Promise<string[]> {
     if (path === '.') return [path];
     const folder = posix.dirname(path);
-    const listing = this.#listings.get(folder) ?? this.#list(folder);
-    this.#listings.set(folder, listing);
+    const listing = this.#listings.getOrInsertComputed(folder, () => this.#list(folder));
     return (await listing).get(foldedPath(path)) ?? [];
   }
 

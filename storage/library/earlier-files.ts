@@ -21,7 +21,7 @@ export function withOutdatedCopies<File extends Pick<FileDescription, 'file' | '
   });
   if (earlier.length === 0) return song;
   const current = machinesOf(song);
-  const outdated = [...new Set(earlier.flatMap(({ providers }) => providers))].filter((peer) => !current.has(peer));
+  const outdated = [...new Set(earlier.flatMap(({ providers }) => providers)).difference(current)];
   return { ...song, earlier, ...(outdated.length > 0 && { outdated }) };
 }
 

@@ -51,8 +51,9 @@ class ComputerMusic {
 
   /** Keeps the albums or artists of which the computer has at least one song. */
   filter<T extends Album | Artist>(list: readonly T[]): readonly T[] {
-    const filtered = this.#filtered.get(list) ?? list.filter((each) => this.#albumsAndArtists.has(each));
-    this.#filtered.set(list, filtered);
+    const filtered = this.#filtered.getOrInsertComputed(list, () =>
+      list.filter((each) => this.#albumsAndArtists.has(each)),
+    );
     return filtered as readonly T[];
   }
 }
@@ -63,8 +64,7 @@ const caches = new WeakMap<Library, LRUCache<PeerId, { readonly state: string; r
 
 /** The result is valid until the library changes. */
 export function musicOn(library: Library, computer: PeerId): ComputerMusic {
-  let cache = caches.get(library);
-  if (!cache) caches.set(library, (cache = new LRUCache({ max: CACHED_MAX })));
+  const cache = caches.getOrInsertComputed(library, () => new LRUCache({ max: CACHED_MAX }));
   const state = `${library.version} ${library.filesVersion}`;
   let known = cache.get(computer);
   if (known?.state !== state) cache.set(computer, (known = { state, music: new ComputerMusic(library, computer) }));

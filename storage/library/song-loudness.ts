@@ -59,8 +59,7 @@ export class SongLoudness {
     if (this.#albums.libraryVersion !== libraryVersion || this.#albums.tableVersion !== tableVersion)
       this.#albums = { libraryVersion, tableVersion, byRow: new Map() };
     const { byRow } = this.#albums;
-    if (!byRow.has(album.row)) byRow.set(album.row, this.#computeAlbum(album));
-    return byRow.get(album.row) ?? null;
+    return byRow.getOrInsertComputed(album.row, () => this.#computeAlbum(album));
   }
 
   /** All songs get the same gain, even those that aren't measured yet, so that the album keeps its dynamics.

@@ -114,11 +114,7 @@ export class BandPowers {
   }
 
   #planFor(rate: number): Plan {
-    const known = this.#plans.get(rate);
-    if (known) return known;
-    const plan = planFor(rate);
-    this.#plans.set(rate, plan);
-    return plan;
+    return this.#plans.getOrInsertComputed(rate, planFor);
   }
 }
 

@@ -154,8 +154,7 @@ export class UnreadableFiles {
 
     for (const [file, song] of found) {
       const key = unreadableKey(song);
-      if (!groups.has(key)) groups.set(key, []);
-      groups.get(key)?.push(markOf({ song, file }));
+      groups.getOrInsert(key, []).push(markOf({ song, file }));
     }
     for (const [key, marks] of groups) truth.set(key, UNREADABLE_GROUP.encode({ marks }));
 

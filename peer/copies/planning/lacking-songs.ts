@@ -102,8 +102,7 @@ export class LackingSongs {
   /** The next songs with these holders. If there are fewer than `count`, every song was considered. */
   async next<T>(holders: Holders, count: number, select: Select<T>): Promise<T[]> {
     const key = holdersKey(holders);
-    const place = this.#places.get(key) ?? new Place();
-    this.#places.set(key, place);
+    const place = this.#places.getOrInsertComputed(key, () => new Place());
 
     const found = new Map<SongId, T>();
     const consider = (song: Song<HeldFile> | undefined): void => {

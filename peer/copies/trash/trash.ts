@@ -240,8 +240,7 @@ export class Trash {
     const { song, file } = ids;
     const isDeletionRecord = isGoneKey(after.key);
     const hasDisappeared = !isDeletionRecord && after.value === null && Boolean(before?.value);
-    if (hasDisappeared)
-      this.#justDisappeared.set(song, (this.#justDisappeared.get(song) ?? new Set<FileId>()).add(file));
+    if (hasDisappeared) this.#justDisappeared.getOrInsertComputed(song, () => new Set<FileId>()).add(file);
 
     // A new or changed file only matters if its song has deleted files: the song may be back, or have lost its tags.
     if (isDeletionRecord || hasDisappeared || this.#options.catalog.current?.holders.deletedFilesOf(song).length)

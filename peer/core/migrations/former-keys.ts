@@ -32,6 +32,6 @@ export async function leftUnderFormerKeys(
   const isOurs = (state: FormerState): boolean =>
     state.key === open
       ? others.size === 0 || intersects(state.others, others)
-      : state.others.size > 0 && [...state.others].every((peer) => others.has(peer));
+      : state.others.size > 0 && state.others.isSubsetOf(others);
   return (await former.all({ except: [here] })).filter(isOurs).map(({ key }) => ({ from: key, to: here }));
 }

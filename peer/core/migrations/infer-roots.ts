@@ -29,7 +29,7 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   const tops = new Set<string>();
   for (let folder of leaves) {
     for (let parent = dirname(folder); parent !== folder; folder = parent, parent = dirname(folder)) {
-      children.set(parent, (children.get(parent) ?? new Set<string>()).add(folder));
+      children.getOrInsertComputed(parent, () => new Set<string>()).add(folder);
     }
     tops.add(folder);
   }

@@ -155,7 +155,7 @@ export class FormerNetworks {
       const { networks } = there.replica;
       const [first] = [...networks].sort();
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
-      if ([...networks].some((id) => !here.replica.networks.has(id))) await uniteIds(here.replica, networks);
+      if (!networks.isSubsetOf(here.replica.networks)) await uniteIds(here.replica, networks);
 
       const source = await dataOf(there);
       const transfer = await Transfer.prepare({ source, exposed });

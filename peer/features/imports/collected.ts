@@ -171,8 +171,7 @@ export class Collection {
     // The parts of a work in our own export may differ only in their ids.
     const mark = song.songId || song.sizeBytes || song.startMs || (song.title === undefined && song.track);
     const key = mark ? `${keyOf(song)}\n${mark}` : keyOf(song);
-    const collected = this.songs.get(key) ?? { song, mentions: 0 };
-    this.songs.set(key, collected);
+    const collected = this.songs.getOrInsertComputed(key, () => ({ song, mentions: 0 }));
     collected.mentions += 1;
     return { key, collected };
   }
@@ -187,7 +186,5 @@ export class Collection {
 
 function playsIn(collected: Collected, format: string): number[] {
   collected.plays ??= new Map();
-  const plays = collected.plays.get(format) ?? [];
-  collected.plays.set(format, plays);
-  return plays;
+  return collected.plays.getOrInsert(format, []);
 }

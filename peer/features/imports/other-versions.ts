@@ -38,9 +38,7 @@ export function amongVersions(collected: Collected, own: Version, others: readon
   const versions = [own, ...others];
   const parts = new Map<SongId, Collected>();
   const partOf = (version = own): Collected => {
-    const part = parts.get(version.song) ?? { song, mentions, delays };
-    parts.set(version.song, part);
-    return part;
+    return parts.getOrInsertComputed(version.song, () => ({ song, mentions, delays }));
   };
   // If the files like both versions, the like of one doesn't stand for that of the other.
   const unclaimed = (field: keyof Collected): Version[] =>

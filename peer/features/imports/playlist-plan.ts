@@ -31,8 +31,7 @@ function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedP
       const suffix = part === 0 ? '' : ` (${part + 1})`;
       const name =
         (tidy(playlist.name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) || 'Imported playlist') + suffix;
-      const group = groups.get(name) ?? [];
-      groups.set(name, group);
+      const group = groups.getOrInsert(name, []);
       group.push({
         ...playlist,
         songs: playlist.songs.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
@@ -100,7 +99,7 @@ export class PlaylistPlan {
 
       for (const fingerprint of items.keys()) this.#fingerprints.add(playlist.id + fingerprint);
       for (const { name } of entries)
-        this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+        this.#recorded.getOrInsertComputed(name, () => new Set<PlaylistId>()).add(playlist.id);
     }
   }
 

@@ -16,7 +16,7 @@ export class SameNamePlaylists {
     this.#sizes.set(playlist, size);
     if (size === 0) this.#empty.add(playlist);
     else this.#empty.delete(playlist);
-    for (const id of entries.flat()) this.#holders.set(id, (this.#holders.get(id) ?? new Set()).add(playlist));
+    for (const id of entries.flat()) this.#holders.getOrInsertComputed(id, () => new Set()).add(playlist);
   }
 
   holds(playlist: PlaylistId, entry: EntryIds): boolean {

@@ -108,9 +108,8 @@ export class Undo {
 
   #handOver(to: PastImport, entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    const pending = this.#handedOver.get(to.id) ?? { to, entries: [] };
+    const pending = this.#handedOver.getOrInsertComputed(to.id, () => ({ to, entries: [] }));
     pending.entries.push(...entries);
-    this.#handedOver.set(to.id, pending);
   }
 
   #entries<Type extends Entry['type']>(type: Type): Recorded<Entry & { type: Type }>[] {

@@ -30,9 +30,8 @@ export const byText = (a: string, b: string): number => Number(a > b) - Number(a
 export const plainer = (a: string, b: string): string => ((a.length - b.length || byText(a, b)) <= 0 ? a : b);
 
 export function songIn(songs: Map<string, Song>, key: string, title: string): Song {
-  const song = songs.get(key) ?? { title, plays: 0, liked: false, playlistEntries: 0 };
+  const song = songs.getOrInsertComputed(key, () => ({ title, plays: 0, liked: false, playlistEntries: 0 }));
   song.title = plainer(song.title, title);
-  songs.set(key, song);
   return song;
 }
 

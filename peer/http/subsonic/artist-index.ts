@@ -173,7 +173,7 @@ export async function artistIndex(
   const { profile } = call.who;
 
   const letters = new Map<string, Run[]>();
-  const runsOf = (letter: string): Run[] => letters.get(letter) ?? (letters.set(letter, []).get(letter) as Run[]);
+  const runsOf = (letter: string): Run[] => letters.getOrInsert(letter, []);
 
   const addPersonal = (artist: ArtistJson): void => {
     if (hasAlbums(artist))

@@ -109,8 +109,7 @@ export class FoundPictures {
       this.#refetching.delete(cover);
       return picture;
     };
-    const running = this.#refetching.get(cover) ?? download();
-    this.#refetching.set(cover, running);
+    const running = this.#refetching.getOrInsertComputed(cover, download);
     return Promise.race([running, this.#patience]);
   }
 

@@ -42,7 +42,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
   if (!hasOwner(record)) return;
 
   const profile = ownerOf(record);
-  const person: SavedPerson = persons.get(profile) ?? {
+  const person = persons.getOrInsertComputed(profile, () => ({
     profile,
     firstName: profile,
     laterNames: [],
@@ -51,8 +51,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
     playlists: [],
     counts: {},
     items: 0,
-  };
-  persons.set(profile, person);
+  }));
 
   person.hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
   person.counts[record.type] = (person.counts[record.type] ?? 0) + 1;

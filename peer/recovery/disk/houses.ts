@@ -138,7 +138,7 @@ async function latestState(houses: readonly DiskHouse[]): Promise<DiskHouse | un
   for (const house of houses) {
     const { all, current } = await payloadsOf(house);
     const size = current.size || house.songs;
-    const successor = later.find((other) => 2 * [...current].filter((each) => other.all.has(each)).length >= size);
+    const successor = later.find((other) => 2 * current.intersection(other.all).size >= size);
     later.push({ house: successor?.house ?? house, all, size });
   }
   return later.sort((a, b) => b.size - a.size)[0]?.house;

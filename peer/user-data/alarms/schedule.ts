@@ -17,8 +17,10 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 /** How many milliseconds a time zone is ahead of UTC at a moment. @throws RangeError for an unknown time zone */
 export function offsetAt(timeZone: string, at: WallClock): number {
   const key = timeZone.toLowerCase();
-  const format = formats.get(key) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
-  formats.set(key, format);
+  const format = formats.getOrInsertComputed(
+    key,
+    () => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
+  );
   const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d+):(\d+)/.exec(format.format(at)) ?? [];
   return (sign === '-' ? -60_000 : 60_000) * (Number(hours) * 60 + Number(minutes));
 }

@@ -66,10 +66,14 @@ function historiesIn(listed: readonly Listed[]): History[] {
   for (const { entry, from } of listed) {
     if (entry.type !== 'plays') continue;
     const { format, times, delays = [] } = entry;
-    const history = all.get(from.id + format) ?? { format, importedAt: from.atMs, lengths: new Map(), late: new Map() };
-    all.set(from.id + format, history);
+    const history = all.getOrInsertComputed(from.id + format, () => ({
+      format,
+      importedAt: from.atMs,
+      lengths: new Map(),
+      late: new Map(),
+    }));
 
-    for (let i = 0; i < times.length; i += 2) if (times[i]) history.lengths.set(times[i], times[i + 1] ?? 0);
+    for (let i = 0; i < times.length; i += 2) if (times[i]) history.lengths.set(times[i] as number, times[i + 1] ?? 0);
     for (const [i, delayMs] of delays.entries()) {
       const at = times[2 * i];
       if (at && delayMs > 0) history.late.set(at, at + delayMs);

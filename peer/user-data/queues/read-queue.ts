@@ -18,9 +18,7 @@ const songLists = new WeakMap<readonly QueueEntry[], readonly SongId[]>();
 
 /** Cached, because every request for the list of queues reads all of them. */
 function songsOf(entries: readonly QueueEntry[]): readonly SongId[] {
-  const songs = songLists.get(entries) ?? entries.map(({ song }) => song);
-  songLists.set(entries, songs);
-  return songs;
+  return songLists.getOrInsertComputed(entries, () => entries.map(({ song }) => song));
 }
 
 function inList(list: MergedList, cursor: Cursor, index: number, window: readonly SongId[]): EntryList<QueueEntry> {

@@ -41,9 +41,8 @@ function datedParts<T extends Row>(songs: readonly T[]): Concert<T>[] {
 
   for (const [key, folder] of folders) {
     const date = folder[0]?.exists ? sharedDateOf(folder) : '';
-    const part = parts.get(date || key) ?? { date, edition: new Edition<T>() };
+    const part = parts.getOrInsertComputed(date || key, () => ({ date, edition: new Edition<T>() }));
     part.edition.add(folder);
-    parts.set(date || key, part);
   }
 
   const sizeOf = ({ date, edition }: Concert<T>): number => (date === '' ? -1 : edition.positions.size);

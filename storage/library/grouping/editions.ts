@@ -77,7 +77,7 @@ export class Edition<T extends Row> {
   }
 }
 
-const overlap = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => [...a].some((each) => b.has(each));
+const overlap = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => !a.isDisjointFrom(b);
 const differ = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => a.size > 0 && b.size > 0 && !overlap(a, b);
 
 interface Comparison {
@@ -137,7 +137,7 @@ function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | u
 
 function partsBy<T extends Row>(songs: readonly T[], keyOf: (song: T) => string | number): Edition<T>[] {
   const parts = new Map<string | number, Edition<T>>();
-  for (const song of songs) parts.set(keyOf(song), (parts.get(keyOf(song)) ?? new Edition<T>()).add([song]));
+  for (const song of songs) parts.getOrInsertComputed(keyOf(song), () => new Edition<T>()).add([song]);
   return [...parts.values()];
 }
 

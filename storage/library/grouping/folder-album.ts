@@ -111,8 +111,8 @@ function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string
   const singersOf = new Map<string, Map<string, number>>();
   for (const song of songs) {
     if (!isNamed(song)) continue;
-    const singers = singersOf.get(artistsOf(song)) ?? new Map<string, number>();
-    singersOf.set(artistsOf(song), singers.set(singerOf(song), (singers.get(singerOf(song)) ?? 0) + 1));
+    const singers = singersOf.getOrInsertComputed(artistsOf(song), () => new Map<string, number>());
+    singers.set(singerOf(song), (singers.get(singerOf(song)) ?? 0) + 1);
   }
 
   const found = new Map<string, string>();

@@ -67,7 +67,7 @@ export function tracksOf<T extends Row>(entries: readonly T[], markPart: (entry:
     const [only, ...further] = [...new Set(candidates)].filter((track) => belongsTo(entry, track));
     const track = only && further.length === 0 ? only : [];
     if (track.push(entry) === 1) tracks.push(track);
-    for (const key of filed) byKey.set(key, (byKey.get(key) ?? new Set()).add(track));
+    for (const key of filed) byKey.getOrInsertComputed(key, () => new Set()).add(track);
   }
 
   return tracks.map((track) => track.sort(bestFirst));

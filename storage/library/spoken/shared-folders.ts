@@ -54,9 +54,7 @@ export class SpokenFolders {
   }
 
   #folder(name: string): Folder {
-    const folder = this.#known.get(name) ?? this.#read(name);
-    this.#known.set(name, folder);
-    return folder;
+    return this.#known.getOrInsertComputed(name, () => this.#read(name));
   }
 
   #read(folder: string): Folder {
@@ -71,7 +69,7 @@ export class SpokenFolders {
 
 function index(cells: Map<string, Set<number>>, song: Row): void {
   for (const folder of foldersOf(song))
-    cells.set(folder, (cells.get(folder) ?? new Set<number>()).add(song.cell(COLUMN.spokenFolders)));
+    cells.getOrInsertComputed(folder, () => new Set<number>()).add(song.cell(COLUMN.spokenFolders));
 }
 
 /** Gives the folders that share a file the same name. It is empty for a file outside a book's own folder.

@@ -133,8 +133,11 @@ export function parseCueSheet(text: string): CueSheet {
       continue;
     }
 
-    const file = files.get(start.file) ?? { name: start.file.name, tracks: [], startsWithData: !isAudio };
-    files.set(start.file, file);
+    const file = files.getOrInsertComputed(start.file, () => ({
+      name: start.file.name,
+      tracks: [],
+      startsWithData: !isAudio,
+    }));
     if (!isAudio) continue;
 
     const startFrames = Math.round((start.seconds + start.fraction / fractionsPerSecond) * CUE_FRAMES_PER_SECOND);

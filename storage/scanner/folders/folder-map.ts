@@ -48,6 +48,6 @@ export class FolderMap<T> {
     const parent = dirname(folder);
     if (parent === folder || this.covers(folder)) return;
     this.#link(parent);
-    this.#children.set(parent, (this.#children.get(parent) ?? new Set<string>()).add(folder));
+    this.#children.getOrInsertComputed(parent, () => new Set<string>()).add(folder);
   }
 }

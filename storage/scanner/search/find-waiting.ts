@@ -30,8 +30,6 @@ interface Query {
   rankOf(text: string): number;
 }
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-
 function parseQuery(query: string): Query | undefined {
   const typed = wordsOf(query).words.slice(0, QUERY_WORDS_MAX);
   const wanted = wantedWords(query).slice(0, QUERY_WORDS_MAX);
@@ -44,7 +42,7 @@ function parseQuery(query: string): Query | undefined {
     const respaced = spacings
       .filter(({ first, last }) => first === i || last === i)
       .map((spacing) => spacing.words.join(' ') + (spacing.isUnfinished ? '' : ' '));
-    return new RegExp(` (?:${[...new Set(spellings), ...respaced].map(escaped).join('|')})`);
+    return new RegExp(` (?:${[...new Set(spellings), ...respaced].map(RegExp.escape).join('|')})`);
   });
 
   const wholeName = `${NAME_END} ${typed.join(' ')}${NAME_END}`;

@@ -122,7 +122,5 @@ function hasAllWords(text: string, name: string): boolean {
 }
 
 function listIn<T>(lists: Map<number, T[]>, device: number): T[] {
-  const list = lists.get(device) ?? [];
-  lists.set(device, list);
-  return list;
+  return lists.getOrInsert(device, []);
 }

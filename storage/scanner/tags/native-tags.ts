@@ -73,8 +73,7 @@ function indexed(type: string, written: readonly TagText[]): Tag {
   const byKey = new Map<string, string[]>();
   for (const { id, value } of texts) {
     const key = keyOf(id);
-    const values = byKey.get(key) ?? [];
-    byKey.set(key, values);
+    const values = byKey.getOrInsert(key, []);
     // No field keeps more values than that.
     if (values.length < CONTRIBUTORS_MAX) values.push(value);
   }

@@ -19,8 +19,7 @@ const lengths = new Map<string, number>();
 
 /** Songs with the same title have the same audio. */
 function song(title: string, tags = {}, encode = flac): Buffer {
-  const seconds = lengths.get(title) ?? 1 + lengths.size / 2;
-  lengths.set(title, seconds);
+  const seconds = lengths.getOrInsertComputed(title, () => 1 + lengths.size / 2);
   return encode({ seconds, tags: { title, artist: 'Ada Reed', ...tags } });
 }
 

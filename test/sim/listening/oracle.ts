@@ -91,9 +91,7 @@ export class Oracle {
   }
 
   knownTo(knower: Knower): Set<object> {
-    const known = this.#known.get(knower) ?? new Set();
-    this.#known.set(knower, known);
-    return known;
+    return this.#known.getOrInsertComputed(knower, () => new Set());
   }
 
   earsAt(device: Device): Ears {
@@ -160,7 +158,7 @@ export class Oracle {
   }
 
   #send(knower: Knower, fact: Hiding | Stretch): void {
-    this.#unsent.set(knower, (this.#unsent.get(knower) ?? new Set()).add(fact));
+    this.#unsent.getOrInsertComputed(knower, () => new Set()).add(fact);
   }
 
   #add(device: Knower, fields: Omit<Stretch, 'device' | 'knew'>): void {
@@ -209,7 +207,7 @@ export class Oracle {
     this.#ended.set(device, { ...run, offsetMs: this.#offsetIn(run), at: this.#now });
 
     const isWhole = ending === 'over' && run.startMs < MOMENT_MS && starterOf(run.song);
-    if (isWhole) this.heardWhole.set(run.song, (this.heardWhole.get(run.song) ?? new Set<Millis>()).add(run.since));
+    if (isWhole) this.heardWhole.getOrInsertComputed(run.song, () => new Set<Millis>()).add(run.since);
   }
 
   #noteHeard(device: Device, run: Run, ending: Ending): void {

@@ -21,7 +21,7 @@ const accountsIn = async ({ store }: State): Promise<Operation[]> =>
 /** The people whose private data would reach new computers if `former` were merged with the `later` states. */
 export async function peopleAtRisk(former: State, later: readonly State[]): Promise<readonly string[]> {
   for (const state of later) {
-    const hasNewComputers = [...state.others].some((peer) => !former.others.has(peer));
+    const hasNewComputers = !state.others.isSubsetOf(former.others);
     // The opened network has become a household of its own, and a computer is going from one to the other.
     const isSeparate = (await accountsIn(state)).length > 0;
     if (!hasNewComputers && !isSeparate) continue;

@@ -63,7 +63,7 @@ export class MixFolders {
         for (const file of await this.#files.getMany(paths.slice(i, i + FILES_AT_ONCE))) {
           if (!file?.description?.tags.album) continue;
           const folder = dirname(file.path);
-          albums.set(folder, (albums.get(folder) ?? new Set<string>()).add(file.description.tags.album));
+          albums.getOrInsertComputed(folder, () => new Set<string>()).add(file.description.tags.album);
         }
       }
     }

@@ -156,9 +156,8 @@ export const songTable: Reader = tableReader({
         if (isUnclearDate(row.addedAt)) yield { type: 'droppedDate' };
         if (++count > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
         const name = textField(row.list || nameOf(fileName)).normalize();
-        const songs = playlists.get(name) ?? [];
+        const songs = playlists.getOrInsert(name, []);
         songs.push(song);
-        playlists.set(name, songs);
       }
     }
 

@@ -27,8 +27,7 @@ export class PathGuesses {
   of(path: string): Guess {
     const parts = partsOf(path);
     const folder = folderOf(parts);
-    const names = this.#names.get(folder) ?? folderNamesOf(this.#files.get(folder) ?? []);
-    this.#names.set(folder, names);
+    const names = this.#names.getOrInsertComputed(folder, () => folderNamesOf(this.#files.get(folder) ?? []));
     // Folders above the music are no artists and albums: "C:", "Users", "Ann".
     const store = parts.findLastIndex((part, i) => i < parts.length - 1 && GENERIC_FOLDERS.has(keyOf(part)));
     return guessTags(

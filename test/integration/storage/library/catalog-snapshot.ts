@@ -70,8 +70,7 @@ async function computer(t: Test, folder = t.testdir()) {
   const logs = new Map<PeerId, { epoch: EpochId; seq: number }>();
   let lamport = 0;
   const write = (origin: PeerId, key: string, value: Value | null): Promise<unknown> => {
-    const log = logs.get(origin) ?? { epoch: randomEpochId(), seq: 0 };
-    logs.set(origin, log);
+    const log = logs.getOrInsertComputed(origin, () => ({ epoch: randomEpochId(), seq: 0 }));
     return replica.append([{ origin, epoch: log.epoch, seq: ++log.seq, lamport: ++lamport, key, value }]);
   };
   return {

@@ -1,5 +1,5 @@
 // How a command ends when it fails: one clear line on stderr, and a code for scripts.
-import { codeOf, sentenceOf } from '../lib/errors.ts';
+import { codeOf, sentenceOf, unwrapped } from '../lib/errors.ts';
 import { messageText } from './output/advice.ts';
 
 export const FAILED = 1;
@@ -13,7 +13,8 @@ export const STOPPED_ANYWAY = "Stopped without waiting for a disk that isn't res
 
 const CODES: Readonly<Record<string, number>> = { BAD_USAGE: USAGE, ADDRESS_INVALID: USAGE, BAD_CODE: USAGE, NO_PEER, NOT_FOUND };
 
-export function fail(error: unknown, { debug }: { readonly debug: boolean }): void {
+export function fail(thrown: unknown, { debug }: { readonly debug: boolean }): void {
+  const error = unwrapped(thrown);
   const message = messageText(sentenceOf(error));
   process.stderr.write(debug && error instanceof Error ? `${error.stack}\n` : `spotify-peer: ${message}\n`);
   for (let cause = (error as Error).cause; debug && cause; cause = (cause as Error).cause) process.stderr.write(`caused by ${(cause as Error).stack ?? cause}\n`);

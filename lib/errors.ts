@@ -82,16 +82,27 @@ export const NO_MACHINE_HAS_IT = 'no computer that has it is online';
 /** Message of SONG_UNAVAILABLE for a song whose disk hangs or has gone, and that has no copy within reach. */
 export const DISK_IS_AWAY = 'the disk or network share that has it is not responding; check its power and connection';
 
+/** When both the work and the closing of a `using` resource fail, the two errors arrive in a SuppressedError, which has no code or
+ *  message of its own. This returns the later one, which is what `finally` would throw. Safari lacks the class, hence the name. */
+export const unwrapped = (error: unknown): unknown =>
+  error instanceof Error && error.name === 'SuppressedError' && 'error' in error ? unwrapped(error.error) : error;
+
 /** The code of an error of ours or of the operating system ('ENOENT'), or undefined. */
 export const codeOf = (error: unknown): string | undefined => {
-  const code = (error as { code?: unknown } | null)?.code;
+  const code = (unwrapped(error) as { code?: unknown } | null)?.code;
   return typeof code === 'string' ? code : undefined;
 };
 
+/** The system call that failed ('read'), or undefined if the error isn't the operating system's. */
+export const syscallOf = (error: unknown): string | undefined =>
+  (unwrapped(error) as { syscall?: string } | null)?.syscall;
+
 /** What a person is told of any error: its first line, never a stack. */
-export const messageOf = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).split('\n', 1)[0] as string;
+export const messageOf = (thrown: unknown): string => {
+  const error = unwrapped(thrown);
+  return (error instanceof Error ? error.message : String(error)).split('\n', 1)[0] as string;
+};
 
 /** Like `messageOf`, but advice stays data, for a terminal to complete. */
 export const sentenceOf = (error: unknown): Message =>
-  (error as Partial<PeerError> | null)?.sentence ?? messageOf(error);
+  (unwrapped(error) as Partial<PeerError> | null)?.sentence ?? messageOf(error);

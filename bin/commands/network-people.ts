@@ -32,13 +32,11 @@ const listed = (names: readonly string[]): string => printable(names.join(', '))
 const isSameName = (a: string, b: string): boolean => comparable(folded(a)) === comparable(folded(b));
 
 async function ask(question: string): Promise<string> {
-  const terminal = new Passwords({ fromStdin: false });
+  using terminal = new Passwords({ fromStdin: false });
   try {
     return (await terminal.text(question)).trim().toLowerCase();
   } catch {
     throw new PeerError('CANCELLED', 'nothing was copied');
-  } finally {
-    terminal.close();
   }
 }
 
@@ -118,19 +116,14 @@ async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOpti
       if (/^y(es)?$/.test(await ask(`${printable(question)} [y/N] `))) chosen.push({ name, other });
     }
   }
-  const passwords = new Passwords({ fromStdin: options.passwordStdin === true });
-  try {
-    const same: { name: string; as?: string; password?: string }[] = [];
-    for (const { name, other } of chosen) {
-      const names = other?.restored ? { name: other.name, as: other.namesake } : undefined;
-      if (other?.account !== 'active') same.push(names ?? { name });
-      else
-        same.push({ name: other.name, ...names, password: await passwords.known(`${other.namesake} in this house`) });
-    }
-    return same;
-  } finally {
-    passwords.close();
+  using passwords = new Passwords({ fromStdin: options.passwordStdin === true });
+  const same: { name: string; as?: string; password?: string }[] = [];
+  for (const { name, other } of chosen) {
+    const names = other?.restored ? { name: other.name, as: other.namesake } : undefined;
+    if (other?.account !== 'active') same.push(names ?? { name });
+    else same.push({ name: other.name, ...names, password: await passwords.known(`${other.namesake} in this house`) });
   }
+  return same;
 }
 
 const unprotectedLine = (names: readonly string[]): string =>

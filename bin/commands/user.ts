@@ -33,12 +33,8 @@ export async function asked<T>(
   work: (client: Client, passwords: Passwords) => Promise<T>,
 ): Promise<T> {
   const machine = await Client.local(dataFolder(options));
-  const passwords = new Passwords({ fromStdin: passwordStdin });
-  try {
-    return await work(as === undefined ? machine : await machine.as(as, await passwords.known(as)), passwords);
-  } finally {
-    passwords.close();
-  }
+  using passwords = new Passwords({ fromStdin: passwordStdin });
+  return await work(as === undefined ? machine : await machine.as(as, await passwords.known(as)), passwords);
 }
 
 export async function list({ json, ...options }: UserOptions): Promise<void> {
@@ -168,7 +164,7 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
   process.stdout.write(
     printable(`Add yourself as the owner. Use the name ${options.profile} to keep your playlists and likes.`) + '\n',
   );
-  const passwords = new Passwords({ fromStdin: false });
+  using passwords = new Passwords({ fromStdin: false });
   try {
     const name = (await passwords.text('Your name (leave blank to skip): ')).trim();
     if (name === '') {
@@ -187,8 +183,6 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
     if (!(error instanceof NoAnswerError)) throw error;
     const advice = `to add one, ${runHere('user add NAME --owner')}`;
     throw new PeerError('BAD_USAGE', `the house is private now, but has no owner; ${advice}`, { cause: error });
-  } finally {
-    passwords.close();
   }
 }
 

@@ -62,6 +62,10 @@ export class Passwords {
     this.#reader?.terminal.close();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   async #ask(question: string, { isHidden }: { readonly isHidden: boolean }): Promise<string> {
     if (!process.stdin.isTTY)
       throw new PeerError('BAD_USAGE', "can't prompt for a password without a terminal; use --password-stdin");

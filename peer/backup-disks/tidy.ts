@@ -117,12 +117,8 @@ export class Tidier {
   }
 
   async *#tagsOf({ path, prefixBytes, payloadBytes, suffixBytes }: IndexedSong): AsyncGenerator<Uint8Array> {
-    const file = await open(this.#bench.backup.pathOf(path));
-    try {
-      yield await readAt(file, 0, Math.min(prefixBytes, PREFIX_BYTES_MAX));
-      yield await readAt(file, prefixBytes + payloadBytes, Math.min(suffixBytes, PREFIX_BYTES_MAX));
-    } finally {
-      await file.close();
-    }
+    await using file = await open(this.#bench.backup.pathOf(path));
+    yield await readAt(file, 0, Math.min(prefixBytes, PREFIX_BYTES_MAX));
+    yield await readAt(file, prefixBytes + payloadBytes, Math.min(suffixBytes, PREFIX_BYTES_MAX));
   }
 }

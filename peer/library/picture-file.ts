@@ -42,13 +42,9 @@ async function* embeddedPictures({ songPath, layout }: LocalCover): AsyncGenerat
   const edgeBytes = prefixBytes + suffixBytes;
   if (edgeBytes === 0 || edgeBytes > TAG_READ_BYTES_MAX) return;
 
-  const file = await open(pathOnDisk(songPath));
-  try {
-    const prefix = await readAt(file, 0, prefixBytes);
-    const suffix = await readAt(file, prefixBytes + payloadBytes, suffixBytes);
-    const { parsed } = await surroundingTags(layout, { prefix, suffix });
-    for (const { data } of picturesIn(parsed)) yield data;
-  } finally {
-    await file.close();
-  }
+  await using file = await open(pathOnDisk(songPath));
+  const prefix = await readAt(file, 0, prefixBytes);
+  const suffix = await readAt(file, prefixBytes + payloadBytes, suffixBytes);
+  const { parsed } = await surroundingTags(layout, { prefix, suffix });
+  for (const { data } of picturesIn(parsed)) yield data;
 }

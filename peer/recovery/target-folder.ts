@@ -32,16 +32,12 @@ export const sizeAt = (path: string): Promise<number | undefined> =>
 
 export async function hasContentsOf(path: string, file: StoredLayout): Promise<boolean> {
   const { prefixBytes, payloadBytes, suffixBytes } = file;
-  const handle = await open(pathOnDisk(path));
-  try {
-    const pace = (): void => undefined;
-    const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
-    const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
-    const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
-    return fileIdOf({ prefixHash, payload: payloadIdOf(manifest), suffixHash }) === file.file;
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(pathOnDisk(path));
+  const pace = (): void => undefined;
+  const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
+  const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
+  const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
+  return fileIdOf({ prefixHash, payload: payloadIdOf(manifest), suffixHash }) === file.file;
 }
 
 /** The name is the same in every run, so that the next one removes what a kill has left. */

@@ -233,25 +233,20 @@ export class BackupWriter {
   async #write(path: string, entry: IndexEntry, pieces: Pieces): Promise<Buffer> {
     const expected = expectedOf(entry);
     const hasher = expected.kind === 'song' ? new SongHasher(expected) : undefined;
-    const file = await open(this.#backup.pathOf(path), 'wx');
-
-    try {
-      for await (const piece of pieces) {
-        const writing = file.appendFile(piece);
-        hasher?.update(piece);
-        await writing;
-      }
-
-      const hashes = hasher ? hasher.finish() : Buffer.alloc(0);
-      if (!hashes) throw new PeerError('SONG_UNAVAILABLE', 'the file has changed since it was scanned');
-
-      await file.sync().catch((error: unknown) => CANNOT_SYNC.includes(codeOf(error) ?? '') || Promise.reject(error));
-      // A disk that root has mounted refuses this.
-      if (entry.mtimeMs > 0) await file.utimes(new Date(), new Date(entry.mtimeMs)).catch(() => undefined);
-      return hashes;
-    } finally {
-      await file.close();
+    await using file = await open(this.#backup.pathOf(path), 'wx');
+    for await (const piece of pieces) {
+      const writing = file.appendFile(piece);
+      hasher?.update(piece);
+      await writing;
     }
+
+    const hashes = hasher ? hasher.finish() : Buffer.alloc(0);
+    if (!hashes) throw new PeerError('SONG_UNAVAILABLE', 'the file has changed since it was scanned');
+
+    await file.sync().catch((error: unknown) => CANNOT_SYNC.includes(codeOf(error) ?? '') || Promise.reject(error));
+    // A disk that root has mounted refuses this.
+    if (entry.mtimeMs > 0) await file.utimes(new Date(), new Date(entry.mtimeMs)).catch(() => undefined);
+    return hashes;
   }
 
   /** @returns false if it fails with one of the `refusals` */

@@ -48,12 +48,8 @@ export class HeadReader {
   }
 
   async #readPooled(path: string, length: number): Promise<Head> {
-    const handle = await this.#open(path, 'r');
-    try {
-      return { bytes: await readAt(handle, 0, length), fileBytes: (await handle.stat()).size };
-    } finally {
-      await handle.close();
-    }
+    await using handle = await this.#open(path, 'r');
+    return { bytes: await readAt(handle, 0, length), fileBytes: (await handle.stat()).size };
   }
 }
 

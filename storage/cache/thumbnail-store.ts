@@ -44,18 +44,14 @@ export class ThumbnailStore {
   }
 
   async #read(path: string): Promise<Uint8Array | undefined> {
-    const file = await open(path);
-    try {
-      const { size } = await file.stat();
-      const bytes = await readAt(file, 0, Math.min(size, CHECKSUM_BYTES + THUMBNAIL_BYTES_MAX));
-      const picture = bytes.subarray(CHECKSUM_BYTES);
-      if (!sha256(picture).equals(bytes.subarray(0, CHECKSUM_BYTES))) return undefined;
-      const now = new Date();
-      await file.utimes(now, now).catch(ignore);
-      return picture;
-    } finally {
-      await file.close();
-    }
+    await using file = await open(path);
+    const { size } = await file.stat();
+    const bytes = await readAt(file, 0, Math.min(size, CHECKSUM_BYTES + THUMBNAIL_BYTES_MAX));
+    const picture = bytes.subarray(CHECKSUM_BYTES);
+    if (!sha256(picture).equals(bytes.subarray(0, CHECKSUM_BYTES))) return undefined;
+    const now = new Date();
+    await file.utimes(now, now).catch(ignore);
+    return picture;
   }
 
   names(): Promise<string[]> {

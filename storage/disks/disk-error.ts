@@ -2,7 +2,7 @@
 import type { StatsFs } from 'node:fs';
 import { DISK_FAILURES } from '../../lib/disk-failures.ts';
 import type { Explanation } from '../../lib/error-reasons.ts';
-import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import { codeOf, messageOf, PeerError, syscallOf, unwrapped } from '../../lib/errors.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import { isDiskFault } from '../gate/presence.ts';
 
@@ -12,7 +12,8 @@ export const reasonOf = (error: unknown): string | undefined =>
   (isDiskFault(error) ? DISK_FAILURES.disconnected : undefined);
 
 /** @param action such as "write to". An error that names its own folder may be from the other end of a copy. */
-export function diskProblem(action: string, folder: string, error: unknown): string {
+export function diskProblem(action: string, folder: string, thrown: unknown): string {
+  const error = unwrapped(thrown);
   const named = error instanceof Error && 'folder' in error ? String(error.folder) : folder;
   const what = folder.startsWith(named) ? `${action} ${folder}` : `use ${named}`;
   return `cannot ${displayPath(what)} (${reasonOf(error) ?? messageOf(error)})`;
@@ -35,8 +36,4 @@ const isFat = ({ type }: Pick<StatsFs, 'type'>): boolean => type === 0x4d44;
 
 /** FAT reports a folder that has no slots left as a full disk. */
 export const isFolderFull = (error: unknown, disk: StatsFs | undefined): boolean =>
-  codeOf(error) === 'ENOSPC' &&
-  (error as NodeJS.ErrnoException).syscall !== 'write' &&
-  disk !== undefined &&
-  isFat(disk) &&
-  disk.bavail > 1;
+  codeOf(error) === 'ENOSPC' && syscallOf(error) !== 'write' && disk !== undefined && isFat(disk) && disk.bavail > 1;

@@ -1,7 +1,7 @@
 // Reads from the first of several sources that delivers. A source whose disk stalls stays in the race while the next
 // one is tried, because the disk may only be spinning up and there may be no copy.
 import { setTimeout as delay } from 'node:timers/promises';
-import { codeOf, DISK_IS_AWAY, PeerError } from '../../lib/errors.ts';
+import { codeOf, DISK_IS_AWAY, PeerError, unwrapped } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { NotResponding } from '../gate/gate.ts';
 import { gateOf } from '../gate/gates.ts';
@@ -83,7 +83,7 @@ export function diskSource<T>(path: string | undefined, read: () => Promise<T | 
       if (found === null && gate.presence === 'away') throw diskAway();
       return found;
     } catch (error) {
-      throw error instanceof NotResponding ? diskAway(error) : error;
+      throw unwrapped(error) instanceof NotResponding ? diskAway(error) : error;
     } finally {
       stopListening();
     }

@@ -1,5 +1,6 @@
 // Hashes files. A part is read in large sequential blocks, and the next block is read while the last one is hashed.
 import { createHash } from 'node:crypto';
+import { syscallOf } from '../../lib/errors.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { sha256 } from '../../lib/music/content.ts';
 import { blocksOf, type FileHandle } from '../gate/fs.ts';
@@ -18,7 +19,7 @@ export interface FilePart {
 }
 
 /** Tells the errors of a disk from those that a `Pace` throws. */
-export const isFileError = (error: unknown): boolean => error instanceof Error && 'syscall' in error;
+export const isFileError = (error: unknown): boolean => syscallOf(error) !== undefined;
 
 /** The SHA-256 of a whole file, in hex. */
 export async function hashOfFile(path: string | Buffer): Promise<string> {

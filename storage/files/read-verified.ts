@@ -48,24 +48,20 @@ async function* readPart(
   if (bytes === 0) return;
   if ((await statRegular(path)).size < position + bytes) throw unavailable();
 
-  const handle = await ask(path, open);
-  try {
-    const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, bytes));
-    for (let offset = 0; offset < bytes; offset += READ_BYTES) {
-      signal?.throwIfAborted();
-      const piece = buffer.subarray(0, bytes - offset);
-      for (let filled = 0; filled < piece.byteLength;) {
-        const read = () => handle.read(piece, filled, piece.byteLength - filled, position + offset + filled);
-        const { bytesRead } = await ask(path, read);
-        if (bytesRead === 0) throw unavailable();
-        filled += bytesRead;
-      }
-
-      for (let at = 0; at < piece.byteLength; at += CHUNK_BYTES) onChunk(piece.subarray(at, at + CHUNK_BYTES));
-      yield piece;
+  await using handle = await ask(path, open);
+  const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, bytes));
+  for (let offset = 0; offset < bytes; offset += READ_BYTES) {
+    signal?.throwIfAborted();
+    const piece = buffer.subarray(0, bytes - offset);
+    for (let filled = 0; filled < piece.byteLength;) {
+      const read = () => handle.read(piece, filled, piece.byteLength - filled, position + offset + filled);
+      const { bytesRead } = await ask(path, read);
+      if (bytesRead === 0) throw unavailable();
+      filled += bytesRead;
     }
-  } finally {
-    await handle.close();
+
+    for (let at = 0; at < piece.byteLength; at += CHUNK_BYTES) onChunk(piece.subarray(at, at + CHUNK_BYTES));
+    yield piece;
   }
 }
 

@@ -1,6 +1,6 @@
 // Compares a file in a music folder with the hashes from its scan.
 import type { Stats } from 'node:fs';
-import { codeOf } from '../../lib/errors.ts';
+import { codeOf, syscallOf } from '../../lib/errors.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { payloadIdOf } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
@@ -20,8 +20,7 @@ export type Original = KnownFile & { readonly description: FileDescription };
 
 export const isOriginal = (file: KnownFile | undefined): file is Original => Boolean(file?.description);
 
-export const isReadError = (error: unknown): boolean =>
-  codeOf(error) === 'EIO' && (error as NodeJS.ErrnoException).syscall === 'read';
+export const isReadError = (error: unknown): boolean => codeOf(error) === 'EIO' && syscallOf(error) === 'read';
 
 /** @returns `other-tags` if only reading the tags can tell an edit from damage @throws whatever `pace` throws */
 export async function verifyOriginal(
@@ -68,37 +67,29 @@ export interface Comparison {
 /** Reads each part from the position that the scan found it at. @throws the errors of the disk */
 export async function compareWithScan({ path, description }: Original, pace: Pace): Promise<Comparison> {
   const { prefixBytes, payloadBytes, suffixBytes } = description;
-  const handle = await open(pathOnDisk(path), 'r');
-  try {
-    const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
-    const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
-    const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
-    const isPrefixIntact = prefixHash.equals(description.prefixHash);
-    return {
-      isPrefixIntact,
-      isAudioIntact: payloadIdOf(manifest) === description.payload,
-      areEdgesIntact: isPrefixIntact && suffixHash.equals(description.suffixHash),
-    };
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(pathOnDisk(path), 'r');
+  const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
+  const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
+  const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
+  const isPrefixIntact = prefixHash.equals(description.prefixHash);
+  return {
+    isPrefixIntact,
+    isAudioIntact: payloadIdOf(manifest) === description.payload,
+    areEdgesIntact: isPrefixIntact && suffixHash.equals(description.suffixHash),
+  };
 }
 
 /** Whether a file is empty, or now ends within its audio and is unchanged up to there. The last, partial chunk has no
  *  hash to compare it with. @param manifest the chunk hashes from the scan @throws the errors of the disk */
 export async function isTruncated({ path, description }: Original, manifest: Uint8Array, pace: Pace): Promise<boolean> {
   const { prefixBytes, payloadBytes, prefixHash } = description;
-  const handle = await open(pathOnDisk(path), 'r');
-  try {
-    const { size } = await handle.stat();
-    if (size === 0) return true;
-    if (size < prefixBytes || size >= prefixBytes + payloadBytes) return false;
-    if (!(await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace)).equals(prefixHash)) return false;
+  await using handle = await open(pathOnDisk(path), 'r');
+  const { size } = await handle.stat();
+  if (size === 0) return true;
+  if (size < prefixBytes || size >= prefixBytes + payloadBytes) return false;
+  if (!(await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace)).equals(prefixHash)) return false;
 
-    const bytes = Math.floor((size - prefixBytes) / CHUNK_BYTES) * CHUNK_BYTES;
-    const hashes = await manifestOfPart(handle, { position: prefixBytes, bytes }, pace);
-    return hashes.equals(manifest.subarray(0, hashes.byteLength));
-  } finally {
-    await handle.close();
-  }
+  const bytes = Math.floor((size - prefixBytes) / CHUNK_BYTES) * CHUNK_BYTES;
+  const hashes = await manifestOfPart(handle, { position: prefixBytes, bytes }, pace);
+  return hashes.equals(manifest.subarray(0, hashes.byteLength));
 }

@@ -87,19 +87,15 @@ async function openAtOnce(path: PathLike, flags: string | number = 'r', mode = 0
 
 /** Reads a whole file in blocks. Each is only valid until the next is requested, so copy any that you keep. */
 export async function* blocksOf(path: Path, blockBytes = BLOCK_BYTES): AsyncGenerator<Buffer> {
-  const file = await open(path);
-  try {
-    const buffer = spareBuffers.pop() ?? Buffer.allocUnsafe(BLOCK_BYTES_MAX);
-    for (;;) {
-      const { bytesRead } = await file.read(buffer, 0, blockBytes, null);
-      if (bytesRead === 0) break;
-      yield buffer.subarray(0, bytesRead);
-    }
-    // A failure skips this, because a read or write that timed out may still be using the buffer.
-    if (spareBuffers.length < SPARE_BUFFERS_MAX) spareBuffers.push(buffer);
-  } finally {
-    await file.close();
+  await using file = await open(path);
+  const buffer = spareBuffers.pop() ?? Buffer.allocUnsafe(BLOCK_BYTES_MAX);
+  for (;;) {
+    const { bytesRead } = await file.read(buffer, 0, blockBytes, null);
+    if (bytesRead === 0) break;
+    yield buffer.subarray(0, bytesRead);
   }
+  // A failure skips this, because a read or write that timed out may still be using the buffer.
+  if (spareBuffers.length < SPARE_BUFFERS_MAX) spareBuffers.push(buffer);
 }
 
 export async function writeFile(
@@ -107,13 +103,9 @@ export async function writeFile(
   contents: Piece | Iterable<Piece> | AsyncIterable<Piece>,
   options: { readonly flag?: string; readonly mode?: number } = {},
 ): Promise<void> {
-  const file = await open(path, options.flag ?? 'w', options.mode);
-  try {
-    const isOnePiece = typeof contents === 'string' || contents instanceof Uint8Array;
-    for await (const piece of isOnePiece ? [contents] : contents) await file.appendFile(piece);
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path, options.flag ?? 'w', options.mode);
+  const isOnePiece = typeof contents === 'string' || contents instanceof Uint8Array;
+  for await (const piece of isOnePiece ? [contents] : contents) await file.appendFile(piece);
 }
 
 /** Node's own `rm` works on all entries of a folder at once, which could block every thread. */

@@ -82,6 +82,10 @@ export class GatedFile {
     }));
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   async #call<T>(name: Call['name'], ...args: unknown[]): Promise<T> {
     if (this.#closing) throw Object.assign(new Error('file closed'), { code: 'EBADF', syscall: name });
     this.#hasWritten ||= name === 'write';

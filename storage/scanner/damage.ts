@@ -239,13 +239,9 @@ function isStillBeingWritten(before: Original, { description, inode, mtimeMs, bl
 async function hashesFromEnd({ path, sizeBytes }: KnownFile, { payloadBytes }: FileDescription): Promise<string[]> {
   const cutChunks = Math.ceil(Math.max(0, payloadBytes - sizeBytes) / CHUNK_BYTES);
   const bytes = Math.max(0, payloadBytes - cutChunks * CHUNK_BYTES);
-  const handle = await open(pathOnDisk(path), 'r');
-  try {
-    const hashes = chunkHashes(await manifestOfPart(handle, { position: sizeBytes - bytes, bytes }, unpaced));
-    return [...Array.from({ length: cutChunks }, () => ''), ...hashes];
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(pathOnDisk(path), 'r');
+  const hashes = chunkHashes(await manifestOfPart(handle, { position: sizeBytes - bytes, bytes }, unpaced));
+  return [...Array.from({ length: cutChunks }, () => ''), ...hashes];
 }
 
 /** Tags that take more or fewer pages renumber the rest of an Ogg file, which changes every chunk. Only the exact length

@@ -11,12 +11,8 @@ const FIRST_READ_BYTES = 64 * 1024;
 const READ_BYTES_MAX = 4 * 1024 * 1024;
 
 async function load(path: string, start: number, length: number) {
-  const file = await open(pathOnDisk(path), constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-  try {
-    return { start, end: start + length, size: (await file.stat()).size, bytes: await readAt(file, start, length) };
-  } finally {
-    await file.close();
-  }
+  await using file = await open(pathOnDisk(path), constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+  return { start, end: start + length, size: (await file.stat()).size, bytes: await readAt(file, start, length) };
 }
 
 /** @throws DiskAway, and the errors of the file and of `parse` */

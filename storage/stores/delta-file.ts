@@ -84,40 +84,37 @@ const listIn = ({ body }: FileRecord): unknown[] =>
 
 /** @returns undefined if there is no file, or no intact checkpoint in it */
 export async function readDownload(path: string): Promise<SavedDownload | undefined> {
-  const file = await open(path).catch((error: unknown) => {
+  await using file = await open(path).catch((error: unknown) => {
     if (codeOf(error) !== 'ENOENT') throw error;
+    return undefined;
   });
   if (!file) return undefined;
 
-  try {
-    const start = await readRecord(file, 0);
-    if (start?.type !== START) return undefined;
-    const [id, tuples] = listIn(start);
-    const base = vectorFromTuples(tuples);
-    const network = id === null ? null : check.id<NetworkId>(id);
+  const start = await readRecord(file, 0);
+  if (start?.type !== START) return undefined;
+  const [id, tuples] = listIn(start);
+  const base = vectorFromTuples(tuples);
+  const network = id === null ? null : check.id<NetworkId>(id);
 
-    const runs: number[] = [];
-    let saved: SavedDownload | undefined;
-    for (let position = start.end; ;) {
-      const record = await readRecord(file, position);
-      if (!record) return saved;
-      if (record.type === RUN) runs.push(position);
-      position = record.end;
-      if (record.type !== CHECKPOINT) continue;
+  const runs: number[] = [];
+  let saved: SavedDownload | undefined;
+  for (let position = start.end; ;) {
+    const record = await readRecord(file, position);
+    if (!record) return saved;
+    if (record.type === RUN) runs.push(position);
+    position = record.end;
+    if (record.type !== CHECKPOINT) continue;
 
-      const [operations, reached, target] = listIn(record);
-      saved = {
-        network,
-        base,
-        reached: joined(saved?.reached ?? base, vectorFromTuples(reached)),
-        target: joined(saved?.target ?? EMPTY_VECTOR, vectorFromTuples(target)),
-        operations: (saved?.operations ?? 0) + check.count(operations),
-        bytes: position,
-        runs: [...runs],
-      };
-    }
-  } finally {
-    await file.close();
+    const [operations, reached, target] = listIn(record);
+    saved = {
+      network,
+      base,
+      reached: joined(saved?.reached ?? base, vectorFromTuples(reached)),
+      target: joined(saved?.target ?? EMPTY_VECTOR, vectorFromTuples(target)),
+      operations: (saved?.operations ?? 0) + check.count(operations),
+      bytes: position,
+      runs: [...runs],
+    };
   }
 }
 
@@ -163,30 +160,26 @@ export async function appendDownload(
 /** Merges the sorted runs of a file, holding one record of each in memory. The order is the same every time.
  *  @throws PeerError BAD_FILE */
 export async function* inKeyOrder(path: string, origin: PeerId, saved: SavedDownload): AsyncGenerator<Operation[]> {
-  const file = await open(path);
-  try {
-    let runs = saved.runs.map((position) => ({ position, type: RUN, waiting: [] as Operation[] }));
-    for (;;) {
-      for (const run of runs) {
-        if (run.waiting.length > 0) continue;
-        const record = await readRecord(file, run.position);
-        if (!record) throw new PeerError('BAD_FILE', 'a temporarily stored delta is damaged');
-        if (record.type === run.type) run.waiting = listIn(record).map((tuple) => fromTuple(origin, tuple));
-        Object.assign(run, { position: record.end, type: MORE });
-      }
-
-      runs = runs.filter(({ waiting }) => waiting.length > 0);
-      if (runs.length === 0) return;
-
-      // No unread record holds a key below the least of the last keys in memory.
-      const bound = runs.map(({ waiting }) => (waiting.at(-1) as Operation).key).reduce((a, b) => (a < b ? a : b));
-      const ready = runs.flatMap(({ waiting }) => {
-        const beyond = waiting.findIndex(({ key }) => key > bound);
-        return waiting.splice(0, beyond < 0 ? waiting.length : beyond);
-      });
-      yield ready.sort(byKey);
+  await using file = await open(path);
+  let runs = saved.runs.map((position) => ({ position, type: RUN, waiting: [] as Operation[] }));
+  for (;;) {
+    for (const run of runs) {
+      if (run.waiting.length > 0) continue;
+      const record = await readRecord(file, run.position);
+      if (!record) throw new PeerError('BAD_FILE', 'a temporarily stored delta is damaged');
+      if (record.type === run.type) run.waiting = listIn(record).map((tuple) => fromTuple(origin, tuple));
+      Object.assign(run, { position: record.end, type: MORE });
     }
-  } finally {
-    await file.close();
+
+    runs = runs.filter(({ waiting }) => waiting.length > 0);
+    if (runs.length === 0) return;
+
+    // No unread record holds a key below the least of the last keys in memory.
+    const bound = runs.map(({ waiting }) => (waiting.at(-1) as Operation).key).reduce((a, b) => (a < b ? a : b));
+    const ready = runs.flatMap(({ waiting }) => {
+      const beyond = waiting.findIndex(({ key }) => key > bound);
+      return waiting.splice(0, beyond < 0 ? waiting.length : beyond);
+    });
+    yield ready.sort(byKey);
   }
 }

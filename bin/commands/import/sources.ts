@@ -49,15 +49,11 @@ export async function sourcesOf(typed: readonly string[], options: SourceOptions
     // One request covers all music folders.
     if (source.type !== 'musicFolders' || !sources.some(({ type }) => type === source.type)) sources.push(source);
   }
-  const passwords = new Passwords({ fromStdin: options.passwordStdin === true });
-  try {
-    for (const address of addresses) {
-      if (!user) throw new PeerError('BAD_USAGE', `add --user with your username on ${address.host}`);
-      const password = await passwords.known(`${user} on ${address.host}`);
-      sources.push({ type: 'server', login: { address, user, password } });
-    }
-  } finally {
-    passwords.close();
+  using passwords = new Passwords({ fromStdin: options.passwordStdin === true });
+  for (const address of addresses) {
+    if (!user) throw new PeerError('BAD_USAGE', `add --user with your username on ${address.host}`);
+    const password = await passwords.known(`${user} on ${address.host}`);
+    sources.push({ type: 'server', login: { address, user, password } });
   }
   return sources;
 }

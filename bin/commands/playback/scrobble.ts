@@ -31,14 +31,10 @@ async function readSecrets(prompts: readonly string[], { tokenStdin }: Options):
   if (!process.stdin.isTTY)
     throw new PeerError('BAD_USAGE', "can't prompt for a token without a terminal; use --token-stdin");
 
-  const reader = new Passwords({ fromStdin: false });
+  using reader = new Passwords({ fromStdin: false });
   const answers = [] as string[];
-  try {
-    for (const prompt of prompts) answers.push(await reader.secret(`${prompt}: `));
-    return answers;
-  } finally {
-    reader.close();
-  }
+  for (const prompt of prompts) answers.push(await reader.secret(`${prompt}: `));
+  return answers;
 }
 
 export async function connect(service: ServiceName, options: Options): Promise<void> {

@@ -57,13 +57,9 @@ async function askForOwner(people: readonly string[], { profile, passwordStdin =
         commandFor('restore --database --profile NAME --password-stdin'),
     );
 
-  const passwords = new Passwords({ fromStdin: passwordStdin });
-  try {
-    const name = profile ?? (await passwords.text(`You'll be the owner. Who are you (${choices})? `));
-    return { name, password: await passwords.fresh(name) };
-  } finally {
-    passwords.close();
-  }
+  using passwords = new Passwords({ fromStdin: passwordStdin });
+  const name = profile ?? (await passwords.text(`You'll be the owner. Who are you (${choices})? `));
+  return { name, password: await passwords.fresh(name) };
 }
 
 interface ReportOptions {

@@ -7,7 +7,7 @@ import {
   UPLOAD_PATH_CHARACTERS_MAX,
   UPLOAD_ZIP_RATIO_MAX,
 } from '../../../lib/api/upload-limits.ts';
-import { PeerError } from '../../../lib/errors.ts';
+import { PeerError, syscallOf } from '../../../lib/errors.ts';
 import { mkdir, open, rm, writeFile } from '../../../storage/gate/fs.ts';
 import { bytesOf, compressionProblemOf, namedEntriesOf } from '../imports/readers/zip.ts';
 import { isSystemFile, stagedPaths } from './names.ts';
@@ -105,7 +105,7 @@ export async function unzip(
     }
     return files;
   } catch (cause) {
-    if (cause instanceof PeerError || (cause as NodeJS.ErrnoException).syscall) throw cause;
+    if (cause instanceof PeerError || syscallOf(cause)) throw cause;
     throw new PeerError('BAD_ZIP', `cannot unpack ${archive.path}; download it again, or unpack it yourself`, {
       cause,
     });

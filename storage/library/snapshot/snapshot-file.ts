@@ -94,35 +94,31 @@ export async function readSnapshot(
   path: string,
   isWanted: (first: Section) => boolean,
 ): Promise<Section[] | undefined> {
-  const file = await open(path, 'r');
-  try {
-    const read = async (batch: Uint8Array[]): Promise<number> => (await file.readv(batch)).bytesRead;
+  await using file = await open(path, 'r');
+  const read = async (batch: Uint8Array[]): Promise<number> => (await file.readv(batch)).bytesRead;
 
-    const head = new Uint32Array(2);
-    const tail = new Uint32Array(1);
-    await transfer([bytesOf(head)], 0, read);
+  const head = new Uint32Array(2);
+  const tail = new Uint32Array(1);
+  await transfer([bytesOf(head)], 0, read);
 
-    const [length = 0, expected = 0] = head;
-    const contents = Buffer.allocUnsafe(Math.min(length, (await file.stat()).size));
-    if ((await transfer([contents], 0, read)) !== expected) throw new Error('the snapshot is damaged');
-    const entries = JSON.parse(contents.toString()) as Entry[];
-    if (!isWanted(entries[0] as Section)) return undefined;
+  const [length = 0, expected = 0] = head;
+  const contents = Buffer.allocUnsafe(Math.min(length, (await file.stat()).size));
+  if ((await transfer([contents], 0, read)) !== expected) throw new Error('the snapshot is damaged');
+  const entries = JSON.parse(contents.toString()) as Entry[];
+  if (!isWanted(entries[0] as Section)) return undefined;
 
-    const arrays: Uint8Array[] = [];
-    const sections = entries.map((entry): Section => {
-      if ('value' in entry) return entry;
-      const array = new Uint32Array(entry[0]);
-      arrays.push(bytesOf(array, entry[1]));
-      return { array };
-    });
+  const arrays: Uint8Array[] = [];
+  const sections = entries.map((entry): Section => {
+    if ('value' in entry) return entry;
+    const array = new Uint32Array(entry[0]);
+    arrays.push(bytesOf(array, entry[1]));
+    return { array };
+  });
 
-    const checksum = await transfer(arrays, expected, read);
-    await transfer([bytesOf(tail)], 0, read);
-    if (checksum !== tail[0]) throw new Error('the snapshot is damaged');
-    return sections;
-  } finally {
-    await file.close();
-  }
+  const checksum = await transfer(arrays, expected, read);
+  await transfer([bytesOf(tail)], 0, read);
+  if (checksum !== tail[0]) throw new Error('the snapshot is damaged');
+  return sections;
 }
 
 export async function removeSnapshot(path: string): Promise<void> {

@@ -19,13 +19,9 @@ const UTF8_FLAG = 0x800;
 const METHODS = { stored: 0, deflate: 8, deflate64: 9 };
 
 export async function isZip(path: string): Promise<boolean> {
-  const file = await open(path);
-  try {
-    const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0);
-    return buffer.toString('latin1') === 'PK\x03\x04';
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path);
+  const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0);
+  return buffer.toString('latin1') === 'PK\x03\x04';
 }
 
 export interface NamedEntry {

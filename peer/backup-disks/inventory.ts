@@ -1,6 +1,7 @@
 // Remembers what is on each of this computer's disks, so that one in a drawer still counts in its reports.
 //
-//     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too, or null]
+//     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too, or null,
+//                     neighbours]
 //     <id> payloads   the ids of its audio, joined
 //     <id> unknown    the ids of its songs that the library never had, joined
 import { checker } from '../../lib/check.ts';
@@ -16,6 +17,8 @@ export interface Inventory {
   /** The drive, with its ids hashed as in the register of a computer's disks (layout-register.ts). */
   readonly drive: Disk;
   readonly separation: Separation;
+  /** The ids of the other backups on that drive, and of the computers whose cache or music is on it. */
+  readonly neighbours: readonly string[];
   readonly seenAtMs: WallClock;
   readonly completeAtMs: WallClock | null;
   readonly payloads: ReadonlySet<string>;
@@ -55,10 +58,12 @@ export class Inventories {
     if (!record || !ids) return;
 
     const inventory = readable(record, (value): Inventory => {
-      const [completeAtMs, seenAtMs, drive, isSameDisk] = check.list(JSON.parse(Buffer.from(value).toString()), 4);
+      const fields = check.list(JSON.parse(Buffer.from(value).toString()), 4);
+      const [completeAtMs, seenAtMs, drive, isSameDisk, neighbours = []] = fields;
       return {
         drive: diskField.decode(drive),
         separation: isSameDisk === null ? 'unknown' : isSameDisk ? 'same' : 'separate',
+        neighbours: check.list(neighbours).map((neighbour) => check.text(neighbour, 32)),
         seenAtMs: check.count(seenAtMs),
         completeAtMs: typeof completeAtMs === 'number' ? completeAtMs : null,
         payloads: new Set(hex(ids).match(/.{32}/g)),
@@ -72,9 +77,9 @@ export class Inventories {
     for (const [id, inventory] of this.#loaded) {
       const saved = this.#saved.get(id);
       if (saved === inventory) continue;
-      const { completeAtMs, seenAtMs, drive, separation, payloads, unknown } = inventory;
+      const { completeAtMs, seenAtMs, drive, separation, neighbours, payloads, unknown } = inventory;
       const isSameDisk = separation === 'unknown' ? null : separation === 'same';
-      const record = [completeAtMs, seenAtMs, diskField.encode(whileAway(id, drive)), isSameDisk];
+      const record = [completeAtMs, seenAtMs, diskField.encode(whileAway(id, drive)), isSameDisk, neighbours];
       await written(this.#database, async () => {
         if (saved?.payloads !== payloads)
           await this.#rows.put(`${id} payloads`, Buffer.from([...payloads].join(''), 'hex'));

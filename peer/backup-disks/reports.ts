@@ -10,6 +10,7 @@ import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, WallClock } from '../../lib/time.ts';
 import { isInMusic, isTagsOnly } from '../../storage/backup-disk/entry.ts';
 import type { Database } from '../../storage/database.ts';
+import type { Disk } from '../../storage/disks/disk.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Holders } from '../../storage/library/song-view.ts';
@@ -37,7 +38,7 @@ export interface DiskReportsOptions {
   readonly isOnlyComputer: () => boolean;
   readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
-  readonly places: Pick<Places, 'measured' | 'recent' | 'seenAt'>;
+  readonly places: Pick<Places, 'computers' | 'measured' | 'recent' | 'seenAt'>;
   readonly connected: ReadonlyMap<string, ConnectedDisk>;
   /** The disks that were found, but can't be used. */
   readonly unusable: ReadonlyMap<string, Partial<DiskReport>>;
@@ -173,13 +174,40 @@ export class DiskReports {
       const disk = connected.get(id);
       if (disk) return [{ peer: self, disk: opaqueDisk(separationOf(disk, this.#options).drive) }];
       const isCounted = isRecent(inventory.seenAtMs, clock.wall()) && inventory.separation === 'separate';
-      return isCounted ? [{ peer: self, disk: whileAway(id, inventory.drive) }] : [];
+      if (!isCounted) return [];
+
+      // It would still fail together with whatever shared its drive, under the names that those have now.
+      const away = whileAway(id, inventory.drive);
+      const ids = [...away.ids, ...inventory.neighbours.flatMap((neighbour) => this.#driveIdsOf(neighbour))];
+      return [{ peer: self, disk: { ...away, ids } }];
     };
 
     let total = 0;
     for (const [ids, songs] of this.#songCounts.get(holdersKey(holders)) ?? [])
       if (isProtected(holders, places.recent, ids.split(' ').flatMap(placeOf))) total += songs;
     return total;
+  }
+
+  /** The ids of the drives that hold a backup, this computer's cache, or another computer's cache and music. */
+  #driveIdsOf(id: string): readonly string[] {
+    const { self, places, connected } = this.#options;
+    const disk = connected.get(id);
+    if (disk) return opaqueDisk(disk.connection.drive).ids;
+
+    const inventory = this.inventories.get(id);
+    if (inventory) return whileAway(id, inventory.drive).ids;
+
+    // The published disk of this computer's copies may be a backup disk instead of its cache.
+    if (id === self && places.measured) return opaqueDisk(places.measured.spares).ids;
+    const layout = places.recent.layoutOf(id as PeerId);
+    return layout ? [layout.spares, ...layout.music].flatMap(({ ids }) => ids) : [];
+  }
+
+  /** The backups and computers that use the same drive as a backup. A share needs none, as it keeps its addresses. */
+  #neighboursOf(id: string, drive: Disk): string[] {
+    const { self, places, connected } = this.#options;
+    const others = drive.isShare ? [] : [...new Set([self, ...places.computers, ...connected.keys()])];
+    return others.filter((other) => other !== id && this.#driveIdsOf(other).some((each) => drive.ids.includes(each)));
   }
 
   /** How many songs with these holders are on a separate, recently seen disk, even while this computer is leaving. */
@@ -210,6 +238,7 @@ export class DiskReports {
     this.inventories.set(disk.id, {
       drive: opaqueDisk(drive),
       separation,
+      neighbours: this.#neighboursOf(disk.id, opaqueDisk(drive)),
       seenAtMs,
       completeAtMs: disk.state === 'complete' ? seenAtMs : completeAtMs,
       payloads,

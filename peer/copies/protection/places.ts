@@ -109,6 +109,11 @@ export class Places extends EventEmitter<{ change: [] }> {
     return this.#measured;
   }
 
+  /** The computers that have said which disks they use. */
+  get computers(): PeerId[] {
+    return [...this.#published.keys()];
+  }
+
   /** When an offline computer was last known to be running; 0 if that is unknown. */
   seenAt(peer: PeerId): WallClock {
     const { known, clock } = this.#options;

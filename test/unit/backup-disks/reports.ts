@@ -5,9 +5,9 @@ import { SEEN_RECENTLY_MS } from '../../../lib/limits.ts';
 import type { ConnectedDisk } from '../../../peer/backup-disks/connected-disk.ts';
 import { NEW_DISK, type StoredDisk } from '../../../peer/backup-disks/disk-record.ts';
 import type { KnownDisks } from '../../../peer/backup-disks/known-disks.ts';
-import { DiskReports } from '../../../peer/backup-disks/reports.ts';
+import { DiskReports, type DiskReportsOptions } from '../../../peer/backup-disks/reports.ts';
 import { UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
-import { diskField, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
+import { diskField, opaque, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
 import { migrateDiskInventory } from '../../../peer/core/migrations/disk-inventory.ts';
 import { migrateBeforeSession } from '../../../peer/core/migrations/index.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
@@ -15,6 +15,7 @@ import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
 import { openDatabase, section } from '../../../storage/database.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { file, libraryWith } from '../../fixtures/parts/library.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
@@ -32,6 +33,12 @@ const RED: StoredDisk = {
 
 const driveNamed = (id: string) => ({ ids: [id], isShare: false });
 
+function diskWithSong(id: string, drive: string, entry: Partial<IndexedSong> = {}): ConnectedDisk {
+  const index = new BackupIndex();
+  index.apply(['key', { ...SONG, kind: 'song', key: 'key', path: `${MUSIC}/Heron.mp3`, ...entry } as IndexedSong]);
+  return { id, connection: { drive: driveNamed(drive) }, backup: { index }, sharers: [] } as unknown as ConnectedDisk;
+}
+
 /** A computer whose only song is on the drive `internal`. */
 async function laptop(t: Test) {
   const clock = new ManualClock(1e12);
@@ -39,11 +46,10 @@ async function laptop(t: Test) {
   t.teardown(() => database.close());
   const library = libraryWith([SONG]);
 
-  /** Starts without the disk. */
-  async function start(disk = RED, musicDrive = 'internal'): Promise<DiskReports> {
+  function options(disk = RED, musicDrive = 'internal'): DiskReportsOptions {
     const drive = opaqueDisk(driveNamed(musicDrive));
     const layout = { music: [drive], spares: drive, addresses: [] };
-    const reports = new DiskReports({
+    return {
       self,
       clock,
       database,
@@ -59,6 +65,7 @@ async function laptop(t: Test) {
       },
       members: { isOnline: () => true, nameOf: () => 'laptop' },
       places: {
+        computers: [],
         measured: { ...layout, music: [driveNamed(musicDrive)] },
         recent: { layoutOf: () => layout, includes: () => true },
         seenAt: () => clock.wall(),
@@ -68,7 +75,12 @@ async function laptop(t: Test) {
       isOnlyComputer: () => true,
       connected: new Map(),
       unusable: new Map(),
-    });
+    };
+  }
+
+  /** Starts without the disk. */
+  async function start(disk = RED, musicDrive = 'internal'): Promise<DiskReports> {
+    const reports = new DiskReports(options(disk, musicDrive));
     await reports.inventories.load(disk.id);
     await reports.count();
     return reports;
@@ -76,13 +88,7 @@ async function laptop(t: Test) {
 
   /** Runs once with the song on the red disk. */
   async function backUp(drive: string, entry: Partial<IndexedSong> = {}): Promise<void> {
-    const index = new BackupIndex();
-    index.apply(['key', { ...SONG, kind: 'song', key: 'key', path: `${MUSIC}/Heron.mp3`, ...entry } as IndexedSong]);
-    const disk = {
-      id: RED.id,
-      connection: { drive: driveNamed(drive) },
-      backup: { index },
-    } as unknown as ConnectedDisk;
+    const disk = diskWithSong(RED.id, drive, entry);
     const reports = await start();
     reports.recordSighting(disk);
     reports.recordContents(disk);
@@ -90,7 +96,7 @@ async function laptop(t: Test) {
   }
 
   const safeSongs = async (...args: Parameters<typeof start>) => (await start(...args)).protectedAmong(ONLY_HERE);
-  return { clock, database, start, backUp, safeSongs };
+  return { clock, database, options, start, backUp, safeSongs };
 }
 
 t.test('only whole copies count on an unplugged disk', async (t) => {
@@ -170,4 +176,76 @@ t.test("an unplugged disk still counts when a reboot gives its name to the music
   const { backUp, safeSongs } = await laptop(t);
   await backUp('sda');
   t.equal(await safeSongs(RED, 'sda'), 1);
+});
+
+const BLUE = { ...RED, id: contentId('blue') };
+const other = contentId<PeerId>('other peer');
+
+interface Drives {
+  readonly cache: string;
+  /** That of another instance on the same machine. */
+  readonly otherCache: string;
+  readonly red?: string;
+  readonly blue?: string;
+}
+
+/** Backs a song up on the connected disks, reboots with other drives, and counts it with these holders. */
+async function safeAfterReboot(t: Test, holders: Holders, before: Drives, after: Drives): Promise<number> {
+  const { options } = await laptop(t);
+
+  async function boot({ cache, otherCache, red, blue }: Drives): Promise<DiskReports> {
+    const layoutWith = (drive: string) => ({ music: [], spares: driveNamed(drive), addresses: [] });
+    const connected = new Map<string, ConnectedDisk>();
+    if (red) connected.set(RED.id, diskWithSong(RED.id, red));
+    if (blue) connected.set(BLUE.id, diskWithSong(BLUE.id, blue));
+
+    const base = options();
+    const reports = new DiskReports({
+      ...base,
+      known: {
+        here: () => RED,
+        all: [RED, BLUE].map((disk) => ({ ...disk, computer: self })),
+      } as unknown as KnownDisks,
+      catalog: {
+        ...base.catalog,
+        async *encodings(isWanted) {
+          for await (const songs of base.catalog.encodings(isWanted))
+            yield songs.map((one) => ({ ...one, ...holders }));
+        },
+      },
+      places: {
+        ...base.places,
+        computers: [self, other],
+        measured: layoutWith(cache),
+        recent: { layoutOf: (peer) => opaque(layoutWith(peer === self ? cache : otherCache)), includes: () => true },
+      },
+      connected,
+    });
+    for (const { id } of [RED, BLUE]) await reports.inventories.load(id);
+    for (const disk of connected.values()) reports.recordSighting(disk);
+    await reports.count();
+    await reports.inventories.save();
+    return reports;
+  }
+
+  await boot(before);
+  return (await boot(after)).protectedAmong(holders);
+}
+
+t.test('a missing backup is no second place beside a copy that was on the same drive', async (t) => {
+  const before = { cache: 'sda', otherCache: 'sdb' };
+  const after = { cache: 'sdx', otherCache: 'sdy' };
+  const cases = [
+    { copy: "this computer's cache", copiers: [self], drive: 'sda' },
+    { copy: "another instance's cache", copiers: [other], drive: 'sdb' },
+    { copy: 'another missing backup', copiers: [], drive: 'sdc', blue: [{ blue: 'sdc' }] },
+    { copy: 'a connected backup', copiers: [], drive: 'sdc', blue: [{ blue: 'sdc' }, { blue: 'sdz' }] },
+  ];
+
+  for (const { copy, copiers, drive, blue = [] } of cases) {
+    const safeWithRedOn = (red: string) =>
+      safeAfterReboot(t, { owners: [], copiers }, { ...before, ...blue[0], red }, { ...after, ...blue[1] });
+    t.equal(await safeWithRedOn(drive), 0, `on the drive of ${copy}`);
+    t.equal(await safeWithRedOn('usb'), 1, `apart from ${copy}`);
+  }
 });

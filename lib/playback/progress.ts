@@ -102,7 +102,8 @@ export class Progress {
     const at = this.#stamp(recording, heardAt);
     if (isOver) {
       this.#change(recording, { ...marks, finishedAt: at, bookmark: place.isJump ? marks.bookmark : undefined });
-      if (before?.recording.id === recording.id) this.#beginPartAfter(recording);
+      // A counted place that has got this far was heard after the stored one, even if that is in another file.
+      if (before?.recording.id === recording.id || countedFromMs !== undefined) this.#beginPartAfter(recording);
       const goesOn = this.#sharingPlaceWith(recording).at(-1)?.id !== recording.id;
       if (goesOn) this.#spots.set(bookKeyOf(recording), { recording, positionMs: recording.durationMs });
       return;

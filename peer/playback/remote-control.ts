@@ -161,7 +161,10 @@ function updated(
   const { sounding } = before;
 
   const playhead = places.playheadOf(before, place);
-  const isReported = update.positionMs !== undefined || update.cause !== undefined;
+  const cause = hasRunOut ? 'end' : causeOf(update, isOtherSong);
+  // The position at which other music starts says nothing about whether the previous one was heard.
+  const isPositionHeard = update.positionMs !== undefined && (!isOtherSong || cause === 'report');
+  const isReported = isPositionHeard || update.cause !== undefined;
   const { reached, ...start } = movePlayhead(
     {
       ...playhead,
@@ -170,7 +173,7 @@ function updated(
     },
     {
       list: contents,
-      cause: hasRunOut ? 'end' : causeOf(update, isOtherSong),
+      cause,
       positionMs: askedMs,
       playing,
       lateByMs: latenessOf(update, now),

@@ -94,6 +94,24 @@ t.test('the time since its last report is not counted for a device that is offli
   }
 });
 
+t.test('nothing counts as heard when other music replaces a start that no device has confirmed', async (t) => {
+  for (const update of [{ songs: [idOf('Song')] }, { index: 1 }]) {
+    const { change, pass, placeIn } = listening(t);
+    await change(PHONE, { songs: SHOW, index: 0, playing: true, devices: [KITCHEN] });
+    pass(MINUTE_MS);
+    await change(PHONE, { ...update, positionMs: 0, playing: true });
+    t.equal(await placeIn('Monday'), undefined, JSON.stringify(update));
+  }
+});
+
+t.test('a device that moves on before its first renewal has finished the episode', async (t) => {
+  const { change, pass, placeIn } = listening(t);
+  await change(PHONE, { songs: SHOW, index: 0, positionMs: END_MS - MINUTE_MS, playing: true, devices: [KITCHEN] });
+  pass(MINUTE_MS);
+  await change(PHONE, { index: 1, positionMs: 0 });
+  t.equal(await placeIn('Monday'), 'Monday 0');
+});
+
 t.test('nothing counts as heard in a queue that was started without a device', async (t) => {
   const { play, change, pass, placeIn } = listening(t);
   await change(PHONE, { songs: BOOK, positionMs: MINUTE_MS, playing: true, devices: [] });
@@ -150,6 +168,21 @@ t.test("a file that is heard to its end leads to the next one's start, even if t
   await report('One', END_MS);
   t.equal(await placeIn('One'), 'Two 0');
 });
+
+t.test(
+  "a file that ends at home leads to the next one's start, even if a phone has brought a place in that",
+  async (t) => {
+    const { play, change, pass, placeIn, report } = listening(t);
+    await report('Two', END_MS - 40_000);
+    pass(10 * MINUTE_MS);
+    await play(KITCHEN, { songs: BOOK });
+    pass(20_000);
+    await report('Three', MINUTE_MS, 5 * MINUTE_MS);
+    pass(19_500);
+    await change(KITCHEN, { playing: false });
+    t.equal(await placeIn('One'), 'Three 0');
+  },
+);
 
 t.test('a paused queue is wherever its owner has listened since, and resumes there', async (t) => {
   const { play, change, placeIn, queueOn, pass } = listening(t);

@@ -9,7 +9,9 @@ import { KITCHEN, SONG_MS } from '../../fixtures/parts/house-in-memory.ts';
 import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const openPage = await webPage(
-  ...['away', 'edit-queue', 'modes', 'moves', 'now', 'player', 'shared-queue'].map((name) => `state/player/${name}.ts`),
+  ...['away', 'edit-queue', 'hidden-songs', 'modes', 'moves', 'now', 'player', 'shared-queue'].map(
+    (name) => `state/player/${name}.ts`,
+  ),
   ...['connection', 'live', 'offline', 'session', 'this-device'].map((name) => `api/${name}.ts`),
 );
 
@@ -123,6 +125,38 @@ t.test("the page follows another device's jump, pause and choice of speaker", as
   await changeElsewhere({ entry: entry('c'), positionMs: 7_000, playing: false, devices: [KITCHEN] });
   t.same(await bothOrders(), ['ab[c]d', 'ab[c]d']);
   t.same([web.isPlaying.value, web.position.value, web.playsHere.value], [false, 7, false]);
+});
+
+for (const isOnline of [false, true]) {
+  t.test(`Next plays ${isOnline ? 'on the chosen speaker' : 'here if the chosen speaker is offline'}`, async (t) => {
+    const { web, stored, changeElsewhere, bothOrders } = await playing(t);
+    await changeElsewhere({ playing: false, devices: [KITCHEN] });
+    // This page has no audio, even when the music moves to it.
+    Object.defineProperty(web.engine, 'isSilent', { get: () => true, set() {} });
+    web.onlineDevices.value = isOnline ? [web.device, KITCHEN] : [web.device];
+    web.next();
+
+    t.same(await bothOrders(), ['a[b]cd', 'a[b]cd']);
+    t.equal(web.playsHere.value, !isOnline);
+    t.has(await stored(), { playing: true, sounding: { devices: [isOnline ? KITCHEN : web.device] } });
+  });
+}
+
+t.test('away from home, a hidden song that was picked is skipped when its turn comes again', async (t) => {
+  const { web, shown, setAway } = await playing(t);
+  web.hidden.value = new Set([song('a')]);
+  web.playSongs(named('ab'), { at: 0 });
+  web.setRepeat('all');
+  await pass(5_000);
+  setAway(true);
+  await pass();
+  t.equal(shown(), '[a]b');
+
+  for (const press of ['first', 'second']) {
+    web.next();
+    await pass();
+    t.equal(web.current.value.title, 'b', `after the ${press} Next`);
+  }
 });
 
 t.test("a response from before an edit doesn't undo it", async (t) => {

@@ -1,6 +1,6 @@
 // Does a peer's work on the queue while no peer is reachable. The player's commands make all other edits themselves.
 import { computed, effect, untracked } from '@preact/signals';
-import { newEntryId } from '../../../lib/music/queue-edits.ts';
+import { newEntryId, removed } from '../../../lib/music/queue-edits.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
@@ -9,7 +9,7 @@ import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
 import { isAtGuessedPlace, moveInQueue, noteHeard, reportPosition, queueSync, saveInBrowser } from './moves.ts';
 import { current, engine, playTracker, isPlaying, queue, repeat, sleep, showPosition, state } from './now.ts';
 import { unsent } from './place.ts';
-import { isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
+import { hiddenEntriesIn, isSkipped, sayNotDownloaded, shuffledDownloads } from './playable.ts';
 import { next } from './player.ts';
 import { indexAfter, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
@@ -67,6 +67,12 @@ function extendLibraryShuffle(): void {
     void queueSync.update({ insert: { songs, firstEntry: newEntryId(), place: 'end', isAdded: false } });
 }
 
+/** A hidden song that was picked plays only once, so it has to go when the queue has moved on from it. */
+function dropHidden(): void {
+  const list = queue.peek();
+  queue.value = { ...list, ...removed(list, hiddenEntriesIn(list)) };
+}
+
 /** Moves on from a song that has run out of audio. */
 function skipStalled(): void {
   if (hasNext.peek()) return next();
@@ -87,7 +93,7 @@ function savePosition(): void {
   if (!isAtGuessedPlace()) noteHeard();
 }
 
-/** Installs the offline work: saving the position, adding more songs, and skipping stalled ones. */
+/** Installs the offline work: saving the position, adding more songs, and skipping hidden and stalled ones. */
 export function runLocalQueue(): void {
   effect(() => {
     if (isConnected.value || !isPlaying.value) return undefined;
@@ -100,6 +106,7 @@ export function runLocalQueue(): void {
       queue.value.source.isLibrary && isPlaying.value && indexAfter(queue.value, 'off', { isSkipped }) === undefined,
     extendLibraryShuffle,
   );
+  whenAway(() => hiddenEntriesIn(queue.value).size > 0, dropHidden);
   whenAway(isRunningOut, () => void autoplayDownloads());
   whenAway(
     () => isPlaying.value && state.value !== 'playing' && current.value !== undefined && isSkipped(current.value),

@@ -63,7 +63,12 @@ export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick
   const left = current.peek();
   const seconds = moveInQueue(cause, { list: queues.withUpdate(queue.value, { index, keepAdded }), playing: true });
   playTracker.begin(current.value, true);
-  quietly(() => begin(seconds));
+  // A jump starts the music as Play does, so it must not leave that to devices that are gone.
+  const takesOver = activeDevices.peek().every(isAbandoned);
+  quietly(() => {
+    if (takesOver) chooseDevices();
+    begin(seconds);
+  });
 
   // Next plays a book's following file from its start. Another book is loaded and then resumed, as in `startList`.
   const recording = toRecording(target.song);
@@ -72,7 +77,7 @@ export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick
   const which = { entry: target.id, song: target.song.id, ...(keepAdded && { keepAdded }) };
   if (!isChosen && !isPicked) void queueSync.update({ ...which, positionMs: 0, playing: false, ...NOT_HEARD_NOW });
 
-  reportPosition({ isJump: true, isPicked, isChosen }, which);
+  reportPosition({ isJump: true, isPicked, isChosen, ...(takesOver && { devices: [device] }) }, which);
   if (opensBook && repeat.peek() === 'one') setRepeat('off');
 }
 

@@ -2,14 +2,13 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
 import { type Listed, removed } from '../../../lib/music/queue-edits.ts';
-import { playableIn } from '../../../lib/playback/next.ts';
 import { api } from '../../api/client.ts';
 import { downloaded } from '../../api/offline.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { firstKept, KEPT_ENTRIES_MAX } from '../../../lib/playback/homecoming.ts';
-import { isHidden } from './hidden-songs.ts';
+import { hiddenEntriesIn } from './playable.ts';
 import type { Entry, Queue } from './queue.ts';
-import { isMine, type Owner, shown as shownQueue } from './shared-queue.ts';
+import type { Owner } from './shared-queue.ts';
 
 const STORED = 'whole-queue';
 
@@ -85,7 +84,5 @@ export function withWholeList(queue: Queue): Queue {
     index: earlier.length + queue.index,
   };
   // The listener may have hidden songs since they were remembered.
-  const canPlay = playableIn(whole, { isHidden: ({ song }) => isMine(shownQueue.peek()) && isHidden(song) });
-  const skipped = new Set(whole.entries.flatMap((entry) => (canPlay(entry) ? [] : entry.id)));
-  return { source: queue.source, ...removed(whole, skipped), before: 0, after: 0 };
+  return { source: queue.source, ...removed(whole, hiddenEntriesIn(whole)), before: 0, after: 0 };
 }

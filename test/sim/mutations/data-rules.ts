@@ -21,6 +21,12 @@ export const DATA_RULES: readonly Mutation[] = [
     trace: { file: 'backup-disks/reports', claim: 'only whole copies count on an unplugged disk' },
   },
   {
+    name: 'missing-backup-leaves-its-drive',
+    why: 'A missing backup counts as a second place beside a copy on the same drive.',
+    patches: [{ file: 'peer/backup-disks/reports.ts', find: '{ ...away, ids }', replace: 'away' }],
+    trace: { file: 'backup-disks/reports', claim: 'a missing backup is no second place' },
+  },
+  {
     name: 'previous-disk-counts',
     why: "The previous disk's record counts for a newly chosen folder.",
     patches: [

@@ -4,6 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { basename } from 'node:path';
+import { build } from './build.mjs';
 
 // Paths below bench/. A benchmark is selected by its file name.
 const all = [
@@ -44,6 +45,8 @@ if (args.length > 0 && chosen.length !== 1) {
   console.error(`Arguments need exactly one of these benchmarks: ${all.map((path) => basename(path)).join(', ')}`);
   process.exit(2);
 }
+
+if (!(await build(['program', 'web']))) process.exit(1);
 
 console.log(
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores (${cpus()[0]?.model}), load ${loadavg()[0].toFixed(1)}`,

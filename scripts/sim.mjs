@@ -1,11 +1,11 @@
-// `npm run sim`: whole networks of peers in virtual time, one of each subject (test/sim/subjects.ts) for each seed, until one violates
+// `npm run simulate -- network`: whole networks of peers in virtual time, one of each subject (test/sim/subjects.ts) for each seed, until one violates
 // an invariant or the seeds are over.
-//   npm run sim -- --seed 0 --seeds 100000     a night
-//   npm run sim -- --seed 42                   this one alone; its scenarios follow from it
-//   --scenario NAME                            all of one family, of whichever subject, or one that is written by hand
-//   --replay FILE                              this scenario, as a failure left it
-//   --trace                                    shows the whole trace of the first seed
-//   npm run sim -- --exhaustive                every schedule of the small worlds (test/sim/small-worlds.ts), or of --scenario NAME
+//   npm run simulate -- network --seed 0 --seeds 100000     a night
+//   npm run simulate -- network --seed 42                   this one alone; its scenarios follow from it
+//   --scenario NAME                                         all of one family, of whichever subject, or one that is written by hand
+//   --replay FILE                                           this scenario, as a failure left it
+//   --trace                                                 shows the whole trace of the first seed
+//   npm run simulate -- network --exhaustive                every schedule of the small worlds (test/sim/small-worlds.ts), or of --scenario NAME
 import { fork, spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';

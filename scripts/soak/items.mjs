@@ -48,6 +48,6 @@ export const ITEMS = [
   ...(canRunMachines ? [unseeded('machines', [MACHINES, ...MACHINE_TRIALS])] : []),
   ...(canRunMachines ? BACKUP_DISK_TRIALS.map((group) => unseeded(`machines-${group}`, [MACHINES, group])) : []),
   // Mutants keep their seeds. With new ones, a mutant could get away by chance.
-  unseeded('mutants-all', ['scripts/mutants.mjs']),
+  unseeded('mutants-all', ['scripts/mutants.ts']),
   unseeded('mutants-household', [HOUSEHOLD, '1', '400', '--mutants']),
 ];

@@ -10,7 +10,7 @@ import { type RunOptions, runSeeds } from './runner.ts';
 import { likeliestFirst } from './story.ts';
 import type { Report } from './worker.ts';
 
-const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
+const USAGE = `Usage: npm run simulate -- household FIRST-SEED [COUNT] [OPTION...]
   --about TOPIC       play only the stories about songs, disks, backups, losses, people, privacy or travel
   --jobs N            seeds to play at the same time (default: one for each core, up to 4)
   --shrink SECONDS    time to spend on shortening each failing story (default: 90)

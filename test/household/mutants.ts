@@ -1,5 +1,5 @@
 // Faults that the product once had or could easily get, and that the simulation has to find:
-// `npm run household -- --mutants`.
+// `npm run simulate -- household --mutants`.
 import type { Mutation } from '../sim/mutation.ts';
 import { FAULTS } from '../sim/mutations/faults.ts';
 

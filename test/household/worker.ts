@@ -49,7 +49,7 @@ async function explain(
       return toldOf(outcome, some);
     },
   });
-  return `${storyText(shortest)}\n   To replay it: npm run household -- ${seed} --steps ${indexes.join(',')}`;
+  return `${storyText(shortest)}\n   To replay it: npm run simulate -- household ${seed} --steps ${indexes.join(',')}`;
 }
 
 async function carryOut(order: Order): Promise<Report> {

@@ -93,8 +93,8 @@ export function explainFailure(failure: Failure, folder: string): string {
     `the end of its trace, which is in ${tracePath}:`,
     ...(trace?.tail.slice(-SHOWN_LINES) ?? []),
     '',
-    `play it again:                 npm run sim -- --seed ${seed} --replay ${path} --trace`,
-    `play again what was drawn:     npm run sim -- --seed ${seed} --scenario ${quoted(scenario.name)}`,
+    `play it again:                 npm run simulate -- network --seed ${seed} --replay ${path} --trace`,
+    `play again what was drawn:     npm run simulate -- network --seed ${seed} --scenario ${quoted(scenario.name)}`,
   ].join('\n');
 }
 

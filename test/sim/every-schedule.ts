@@ -1,4 +1,4 @@
-// `npm run sim -- --exhaustive`: every schedule of the small worlds, or of the one that is named. Ends with 1 at the first that goes
+// `npm run simulate -- network --exhaustive`: every schedule of the small worlds, or of the one that is named. Ends with 1 at the first that goes
 // wrong, and shows the shortest way to it.
 import { explain, SMALL_WORLDS } from './small-worlds.ts';
 

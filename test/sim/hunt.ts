@@ -46,7 +46,7 @@ export async function hunt(mutation: Mutation, { first, explain, skipsControl = 
   const startedAt = performance.now();
   const { subject = 'replication', seeds = 0, family = null, scenario = null, trace } = mutation;
   const order = { subject, first, seeds, family, scenario, explain: explain ? resolve('build/sim', mutation.name) : null };
-  const caught = await (trace ? follow(mutation, trace, skipsControl) : search(mutation, order));
+  const caught = await (trace ? follow(mutation, trace, { explain, skipsControl }) : search(mutation, order));
   return { mutation, caught: caught && { ...caught, after: trace ? 1 : caught.seed - first + 1 }, ms: performance.now() - startedAt };
 }
 
@@ -71,13 +71,13 @@ async function runTest(mutation: Mutation, trace: Trace): Promise<TestRun> {
 }
 
 /** Only a failed assertion of the named test counts, and only if that test passes when it is run in the same way without the patches. */
-async function follow(mutation: Mutation, trace: Trace, skipsControl: boolean): Promise<Catch | null> {
+async function follow(mutation: Mutation, trace: Trace, { explain, skipsControl }: Omit<HuntOptions, 'first'>): Promise<Catch | null> {
   const { outcome, failure, output } = await runTest(mutation, trace);
   if (outcome === 'passed') return null;
   if (outcome === 'broke') throw new Error(`${mutation.name}: '${trace.claim}' neither passed nor failed an assertion\n${output}`);
   const control = skipsControl ? undefined : await runTest({ ...mutation, patches: [] }, trace);
   if (control && control.outcome !== 'passed') throw new Error(`${mutation.name}: '${trace.claim}' also fails without the mutation\n${control.output}`);
-  return { seed: 0, violation: { invariant: trace.claim, message: failure }, explanation: null };
+  return { seed: 0, violation: { invariant: trace.claim, message: failure }, explanation: explain ? failure : null };
 }
 
 /** As many at a time as there are `workers`; each is told as soon as it is over. */

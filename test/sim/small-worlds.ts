@@ -1,4 +1,4 @@
-// The small worlds that are searched whole, each with the bugs that its search has to find: `npm run sim -- --exhaustive` and
+// The small worlds that are searched whole, each with the bugs that its search has to find: `npm run simulate -- network --exhaustive` and
 // test/integration/sim/small-worlds.ts. Several small worlds instead of a large one, because states multiply and what goes wrong needs few
 // things at once. Whatever is said here of a search holds up to its number of steps, and of no more writes, pulls and faults than
 // its plan allows.

@@ -1,4 +1,4 @@
-// A few stories of the household simulation. `npm run household` plays more, and shortens those that fail.
+// A few stories of the household simulation. `npm run simulate -- household` plays more, and shortens those that fail.
 import t from 'tap';
 import { play, storyText } from '../../household/play.ts';
 import { choose, type Step, storyOf } from '../../household/story.ts';

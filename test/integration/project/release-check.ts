@@ -7,7 +7,7 @@ const MACHINES = 'build/test/package/release/machines/main.js';
 const STUBS = [
   'scripts/test.mjs',
   'scripts/test-all.mjs',
-  'scripts/mutants.mjs',
+  'scripts/mutants.ts',
   'scripts/bench.mjs',
   HOUSEHOLD,
   MACHINES,

@@ -1,5 +1,5 @@
 // The ground of the simulator: virtual time, network, disks, shrinking and exhaustive search, with a toy peer and its bugs. What
-// the real peers do on it is for the campaigns of `npm run sim`.
+// the real peers do on it is for the campaigns of `npm run simulate -- network`.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import type { EpochId, PeerId } from '../../../lib/ids.ts';
@@ -578,7 +578,7 @@ t.test('a failure is told with all that it takes to play it again', async (t) =>
   const text = explainFailure(failure, folder);
   t.match(text, `seed ${failure.seed}, scenario leaps: VIOLATION of 'what was acknowledged is kept'`);
   const path = `${folder}/failure-${failure.seed}.json`;
-  t.match(text, `npm run sim -- --seed ${failure.seed} --replay ${path}`);
+  t.match(text, `npm run simulate -- network --seed ${failure.seed} --replay ${path}`);
   const smallest = JSON.parse(readFileSync(path, 'utf8')) as Scenario;
   t.equal(simulate(toySubject('wall clock'), smallest, { seed: failure.seed }).violation?.invariant, failure.violation.invariant);
   t.match(readFileSync(`${folder}/failure-${failure.seed}.txt`, 'utf8'), /VIOLATION/);

@@ -1,4 +1,4 @@
-// Whole networks of peers in virtual time: one seed of every family on each run of the tests, more in `npm run soak`. `npm run sim`
+// Whole networks of peers in virtual time: one seed of every family on each run of the tests, more in `npm run soak`. `npm run simulate -- network`
 // plays as many as there is time for.
 //   SEED=4000 npm test -- sim/simulation   from another seed on
 import t from 'tap';

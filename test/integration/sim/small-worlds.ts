@@ -1,5 +1,5 @@
 // Every schedule of small worlds: the quick part, and that each world's search finds the bugs that it is for. The whole search is
-// `npm run sim -- --exhaustive`.
+// `npm run simulate -- network --exhaustive`.
 import t from 'tap';
 import type { NetworkId } from '../../../lib/ids.ts';
 import { uniteKey } from '../../../lib/protocol/kinds.ts';

@@ -1,4 +1,4 @@
-// `npm run listening -- FIRST [LAST]` plays the stories of these seeds, and prints those that fail.
+// `npm run simulate -- listening FIRST [LAST]` plays the stories of these seeds, and prints those that fail.
 // `--verbose` prints every story, with the writes of its pages.
 import { parseArgs } from 'node:util';
 import { bundlePage } from './page.ts';
@@ -7,7 +7,7 @@ import { describeFailure, playStory } from './story.ts';
 const { values, positionals } = parseArgs({ options: { verbose: { type: 'boolean' } }, allowPositionals: true });
 const [first = NaN, last = first] = positionals.map(Number);
 if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first || positionals.length > 2) {
-  console.error('Usage: npm run listening -- FIRST [LAST] [--verbose]');
+  console.error('Usage: npm run simulate -- listening FIRST [LAST] [--verbose]');
   process.exit(2);
 }
 

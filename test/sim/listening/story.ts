@@ -87,4 +87,4 @@ export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false 
 }
 
 export const describeFailure = ({ seed, story, fault }: Outcome): string =>
-  [`Seed ${seed}: ${fault}`, ...story, `To replay it, run: npm run listening -- ${seed} --verbose`].join('\n');
+  [`Seed ${seed}: ${fault}`, ...story, `To replay it, run: npm run simulate -- listening ${seed} --verbose`].join('\n');

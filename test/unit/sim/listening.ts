@@ -1,4 +1,4 @@
-// The quick run of the simulation of listening. `npm run listening` plays any range of seeds.
+// The quick run of the simulation of listening. `npm run simulate -- listening` plays any range of seeds.
 import t from 'tap';
 import { effort } from '../../fixtures/effort.ts';
 import { bundlePage } from '../../sim/listening/page.ts';

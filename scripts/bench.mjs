@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { basename } from 'node:path';
-import { build } from './build.mjs';
+import { build } from './build.ts';
 
 // Paths below bench/. A benchmark is selected by its file name.
 const all = [

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync, watch } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { build, BUNDLES, PROGRAM } from './build.mjs';
+import { build, BUNDLES, PROGRAM } from './build.ts';
 
 /** Keep unfinished code away from the developer's real library. Arguments override them. */
 const DEFAULTS = ['--data', 'build/dev-data', '--network', 'dev'];

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { describeHunt, type Hunted, huntAll } from '../test/sim/hunt.ts';
 import { MUTATIONS } from '../test/sim/mutations.ts';
 import { FAULTS } from '../test/sim/mutations/faults.ts';
-import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';
+import { SIMULATOR_PROCESSES } from './test-runner/concurrency.ts';
 
 function exitWith(code: number, error: unknown): never {
   console.error((error as Error).message);

@@ -8,7 +8,7 @@
 //   npm run simulate -- network --exhaustive                every schedule of the small worlds (test/sim/small-worlds.ts), or of --scenario NAME
 import { fork, spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { SIMULATOR_PROCESSES } from './test-runner/concurrency.mjs';
+import { SIMULATOR_PROCESSES } from './test-runner/concurrency.ts';
 
 const PROGRESS_EVERY_MS = 10_000;
 

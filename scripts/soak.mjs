@@ -1,11 +1,11 @@
 // Runs what is too slow for a release check, with new seeds. It finds what happens once in a hundred runs.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { build, runNode } from './build.mjs';
-import { ITEMS, longForms } from './soak/items.mjs';
-import { EVERYTHING, select } from './test-runner/suites.mjs';
+import { build, EVERYTHING, runNode } from './build.ts';
+import { ITEMS, longForms } from './soak/items.ts';
+import { select } from './test-runner/suites.ts';
 
-/** @import { Item, Run } from './soak/items.mjs' */
+/** @import { Item, Run } from './soak/items.ts' */
 
 const DEFAULT_MINUTES = 60;
 const USAGE = `Usage: npm run soak [-- [ROUNDS] [WORD...] [--minutes N]]

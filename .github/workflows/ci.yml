@@ -29,7 +29,7 @@ jobs:
 
   suites:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     # The tests need Debian's packages and network namespaces.
     container:
       image: node:26-bookworm

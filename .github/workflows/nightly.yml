@@ -11,7 +11,7 @@ permissions:
 jobs:
   all:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 180
     # The tests need Debian's packages and network namespaces.
     container:
       image: node:26-bookworm
@@ -25,9 +25,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/tools all
-      - run: npm ci
-      - run: npm run test:all
+      - run: .ci/run --all
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

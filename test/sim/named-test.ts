@@ -59,7 +59,7 @@ export async function runNamedTest(mutant: Mutant, trace: Trace): Promise<TestRu
   };
   const options = { cwd: mutant.folder, env, maxBuffer: OUTPUT_BYTES_MAX, timeout: HANG_MS };
   return new Promise((resolve) => {
-    execFile(process.execPath, ['--import', './scripts/before-tests.mjs', file], options, (_, stdout, stderr) => {
+    execFile(process.execPath, ['--import', './scripts/before-tests.ts', file], options, (_, stdout, stderr) => {
       // Later failures may follow from the first one.
       const [failure = ''] = stdout.match(FAILURE) ?? [];
       resolve({ outcome: outcomeOf(stdout, trace.claim, failure), failure, output: stdout + stderr });

@@ -2,16 +2,9 @@
 import t, { type Test } from 'tap';
 import { stubProject } from '../../fixtures/stub-project.ts';
 
-const HOUSEHOLD = 'build/test/household/main.js';
-const MACHINES = 'build/test/package/release/machines/main.js';
-const STUBS = [
-  'scripts/test.mjs',
-  'scripts/test-all.mjs',
-  'scripts/mutants.ts',
-  'scripts/bench.mjs',
-  HOUSEHOLD,
-  MACHINES,
-];
+const HOUSEHOLD = 'test/household/main.ts';
+const MACHINES = 'test/package/release/machines/main.ts';
+const STUBS = ['scripts/test.mjs', 'scripts/mutants.ts', 'scripts/bench.mjs', HOUSEHOLD, MACHINES];
 const ECHO = `console.log('given', ...process.argv.slice(2), 'with seed', process.env.SEED)`;
 const FAIL = `${ECHO}; process.exitCode = 1`;
 const importOf = (name: string): string => `import { ${name} } from '../fixtures/effort.ts';`;
@@ -27,7 +20,7 @@ function project(t: Test) {
       const given = stdout.match(/^given .*/gm) ?? [];
       return { status, stderr, stdout, given, ran: [...stdout.matchAll(/^==== ([^,\n]*)/gm)].map(([, name]) => name) };
     };
-  return { write, check: script('release-check.mjs'), soak: script('soak.mjs') };
+  return { write, check: script('release-check.ts'), soak: script('soak.mjs') };
 }
 
 t.test('the release check continues after a failed step, and prints every result', async (t) => {
@@ -50,7 +43,7 @@ t.test(
     const { status, ran, stderr } = check();
     t.strictSame([status, ran], [1, []]);
     t.match(stderr, '"emulated" needs: nsis, cpio\n');
-    t.strictSame(check('full').ran, ['full']);
+    t.strictSame(check('audio').ran, ['audio']);
   },
 );
 
@@ -59,7 +52,7 @@ t.test('a soak drops an item that fails, and ends with the command that repeats 
   write(HOUSEHOLD, FAIL);
   const { status, ran, stdout } = soak('2', 'stories-1', 'mutants-all');
   t.strictSame([status, ran.sort()], [1, ['mutants-all', 'mutants-all', 'stories-1']]);
-  t.match(stdout, /given (\d+) 20 .*the failures:\n {2}node build\/test\/household\/main\.js \1 20\n$/s);
+  t.match(stdout, /given (\d+) 20 .*the failures:\n {2}node test\/household\/main\.ts \1 20\n$/s);
 });
 
 t.test('a soak stops at its time limit, and may start with any kind of item', async (t) => {

@@ -1,71 +1,73 @@
 // Counts results, prints each failure as it arrives, and lists everything that was skipped or flaky.
-import { ALLOWED_SKIPS } from './allowed-skips.mjs';
+import { ALLOWED_SKIPS } from './allowed-skips.ts';
 
-/**
- * The result of a test file, or of another check.
- * @typedef {object} Result
- * @property {number} passed
- * @property {number} failed
- * @property {{ test: string, reason: string }[]} skips
- * @property {number} [seconds] only for a file that has ended
- * @property {boolean} [hasFailedBefore]
- */
+/** The result of a test file, or of another check. */
+interface Result {
+  passed: number;
+  failed: number;
+  readonly skips: { readonly test: string; readonly reason: string }[];
+  /** Only for a file that has ended. */
+  seconds?: number;
+  readonly hasFailedBefore?: boolean;
+}
+
+/** Takes the output of one file. */
+export interface Follower {
+  line(text: string): void;
+  end(problem?: string): void;
+  /** Call this instead of `end` if the file was interrupted. It then counts only if it had already failed. */
+  abandon(): void;
+}
 
 /** Enough of a failed assertion to show what was expected, what was found, and where. */
 const DIAGNOSTIC_LINES = 40;
 const SLOWEST_SHOWN = 10;
 
-/** @param {string} reason */
-const isAllowedSkip = (reason) => ALLOWED_SKIPS.some((allowed) => allowed.test(reason));
+const isAllowedSkip = (reason: string): boolean => ALLOWED_SKIPS.some((allowed) => allowed.test(reason));
 
 export class Report {
-  /** @type {Map<string, Result>} by file or command */
-  #results = new Map();
-  #forbidsSkips;
+  /** By file or command. */
+  readonly #results = new Map<string, Result>();
+  readonly #forbidsSkips: boolean;
 
-  /** @param {{ forbidsSkips: boolean }} options */
-  constructor({ forbidsSkips }) {
+  constructor({ forbidsSkips }: { readonly forbidsSkips: boolean }) {
     this.#forbidsSkips = forbidsSkips;
   }
 
-  get isSuccess() {
+  get isSuccess(): boolean {
     return this.#total(({ failed }) => failed) === 0 && this.#total(({ passed }) => passed) > 0;
   }
 
   /** The files and commands that have failed. */
-  get failures() {
+  get failures(): string[] {
     return [...this.#results].filter(([, { failed }]) => failed > 0).map(([what]) => what);
   }
 
-  /** @type {(command: string, hasPassed: boolean) => void} */
-  check(command, hasPassed) {
+  /** How long each file took that has ended and passed. */
+  get durations(): Map<string, number> {
+    const passed = [...this.#results].filter(([, { failed }]) => failed === 0);
+    return new Map(passed.flatMap(([file, { seconds }]) => (seconds === undefined ? [] : [[file, seconds]])));
+  }
+
+  check(command: string, hasPassed: boolean): void {
     if (hasPassed) this.#resultOf(command).passed += 1;
     else this.fail(command);
   }
 
-  /**
-   * @param {string} what a file or a command
-   * @param {string} [why]
-   */
-  fail(what, why) {
+  /** @param what a file or a command */
+  fail(what: string, why?: string): void {
     this.#resultOf(what).failed += 1;
     console.log(`FAILED ${what}${why === undefined ? '' : `: ${why}`}`);
   }
 
-  /** @type {(what: string, test: string, reason: string) => void} */
-  skip(what, test, reason) {
+  skip(what: string, test: string, reason: string): void {
     if (!this.#forbidsSkips || isAllowedSkip(reason)) this.#resultOf(what).skips.push({ test, reason });
-    else this.fail(what, `CI doesn't allow skipping "${test}" (${reason}); see scripts/test-runner/allowed-skips.mjs`);
+    else this.fail(what, `CI doesn't allow skipping "${test}" (${reason}); see scripts/test-runner/allowed-skips.ts`);
   }
 
-  /**
-   * Follows the TAP output of one file. A to-do test counts as skipped, and a rerun replaces the first result.
-   * @param {string} file
-   * @returns {{ line(text: string): void, end(problem?: string): void }}
-   */
-  follow(file) {
-    /** @type {Result} */
-    const result = { passed: 0, failed: 0, skips: [], hasFailedBefore: this.failures.includes(file) };
+  /** Follows the TAP output of one file. A to-do test counts as skipped, and a repeat replaces the first result. */
+  follow(file: string): Follower {
+    const result: Result = { passed: 0, failed: 0, skips: [], hasFailedBefore: this.failures.includes(file) };
     this.#results.set(file, result);
     const startedAt = performance.now();
     let tests = 0;
@@ -92,11 +94,14 @@ export class Report {
         result.seconds = (performance.now() - startedAt) / 1_000;
         console.log(`${result.failed > 0 ? 'FAILED' : 'ok    '} ${result.seconds.toFixed(1).padStart(6)} s  ${file}`);
       },
+      abandon: () => {
+        if (result.failed === 0) this.#results.delete(file);
+      },
     };
   }
 
-  print() {
-    const times = [...this.#results].flatMap(([file, { seconds }]) => (seconds ? [{ file, seconds }] : []));
+  print(): void {
+    const times = [...this.durations].map(([file, seconds]) => ({ file, seconds }));
     if (times.length > SLOWEST_SHOWN) {
       const slowest = times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_SHOWN);
       console.log(`\nSlowest: ${slowest.map((one) => `${one.file} (${Math.round(one.seconds)} s)`).join(', ')}\n`);
@@ -117,15 +122,11 @@ export class Report {
     console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   }
 
-  /** @param {string} what */
-  #resultOf(what) {
-    const result = this.#results.get(what) ?? { passed: 0, failed: 0, skips: [] };
-    this.#results.set(what, result);
-    return result;
+  #resultOf(what: string): Result {
+    return this.#results.getOrInsert(what, { passed: 0, failed: 0, skips: [] });
   }
 
-  /** @param {(result: Result) => number} count */
-  #total(count) {
+  #total(count: (result: Result) => number): number {
     return [...this.#results.values()].reduce((sum, result) => sum + count(result), 0);
   }
 }

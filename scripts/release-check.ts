@@ -1,7 +1,6 @@
-// Runs the long checks that a release needs. As in CI, a skipped test fails it.
-import { build, runNode } from './build.mjs';
-import { STEPS } from './release-check/steps.mjs';
-import { EVERYTHING } from './test-runner/suites.mjs';
+// Runs the checks that a release needs and CI can't do. As in CI, a skipped test fails it.
+import { build, EVERYTHING, runNode } from './build.ts';
+import { STEPS } from './release-check/steps.ts';
 
 const USAGE = `Usage: npm run release:check [-- STEP...]
 Steps: ${STEPS.map(({ name }) => name).join(', ')}`;
@@ -23,7 +22,7 @@ if (problems.length > 0) {
 }
 if (!(await build(EVERYTHING))) process.exit(1);
 
-const results = [];
+const results: string[] = [];
 for (const { name, command, env } of steps) {
   console.log(`==== ${name}`);
   const startedAt = performance.now();

@@ -4,14 +4,15 @@ import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import threads from 'node:worker_threads';
+import threads, { type WorkerOptions } from 'node:worker_threads';
+import { limitsOf } from './test-runner/limits.ts';
 
 // Tests set no time limits of their own. This one is for a file that is run without the runner.
-process.env.TAP_TIMEOUT ??= '600';
+process.env.TAP_TIMEOUT ??= String(limitsOf(false).fileSeconds);
 
 // tap follows every promise by async hooks, to tell which test an uncaught error belongs to. That takes a sixth of the
 // time of all tests, and an uncaught error ends its file without it too, with a stack trace.
-const none = { enable: () => none, disable: () => none };
+const none: hooks.AsyncHook = { enable: () => none, disable: () => none };
 hooks.createHook = () => none;
 
 // Each peer that reads music starts a thread for it. The one of the program is a single file, and loads in half the
@@ -20,23 +21,25 @@ const isUnitTest = process.env.SPOTIFY_PEER_TEST_SUITE === 'unit';
 const READER = /\/storage\/scanner\/scan-worker\.ts$/;
 const { Worker } = threads;
 threads.Worker = class extends Worker {
-  constructor(script, options) {
-    super(!isUnitTest && READER.test(script) ? new URL('../../build/program/scan-worker.js', script) : script, options);
+  constructor(script: string | URL, options?: WorkerOptions) {
+    const isReader = !isUnitTest && READER.test(String(script));
+    super(isReader ? new URL('../../build/program/scan-worker.js', script) : script, options);
   }
 };
 
 // Each guess of a password takes a tenth of a second on purpose, and tests log in some hundred times. The lab runs the
 // whole program at its full cost, and so does a test that sets SPOTIFY_PEER_FULL_SCRYPT.
 const { scrypt } = crypto;
-crypto.scrypt = (text, salt, bytes, cost, done) =>
+const cheapScrypt = (...[text, salt, bytes, cost, done]: Parameters<typeof scrypt>): void =>
   scrypt(text, salt, bytes, process.env.SPOTIFY_PEER_FULL_SCRYPT ? cost : { ...cost, N: 2 ** 8 }, done);
+Object.assign(crypto, { scrypt: cheapScrypt });
 
 // Unit tests stay quick and steady because they start no programs.
 if (isUnitTest) {
-  const refuse = () => {
+  const refuse = (): never => {
     throw new Error('a test that starts a process belongs in test/integration');
   };
-  childProcess.ChildProcess.prototype.spawn = refuse;
+  Object.assign(childProcess.ChildProcess.prototype, { spawn: refuse });
   Object.assign(childProcess, { execFileSync: refuse, execSync: refuse, spawnSync: refuse });
 }
 

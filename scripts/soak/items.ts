@@ -1,11 +1,18 @@
 // The soak's items. The time limit is checked between items, so keep each one short.
-import { canRunMachines, HOUSEHOLD, MACHINES } from '../release-check/steps.mjs';
-import { deal } from '../test-runner/shares.mjs';
-import { select } from '../test-runner/suites.mjs';
-import { variesInSoak } from './varying-tests.mjs';
+import { canRunMachines, HOUSEHOLD, MACHINES } from '../release-check/steps.ts';
+import { balance } from '../test-runner/durations.ts';
+import { filesMatching } from '../test-runner/suites.ts';
+import { variesInSoak } from './varying-tests.ts';
 
-/** @typedef {{ command: string[], env?: Record<string, string> }} Run */
-/** @typedef {{ name: string, withSeed: (seed: number) => Run }} Item */
+export interface Run {
+  readonly command: readonly string[];
+  readonly env?: Record<string, string>;
+}
+
+export interface Item {
+  readonly name: string;
+  readonly withSeed: (seed: number) => Run;
+}
 
 const STORY_ITEMS = 4;
 const STORIES_PER_ITEM = 20;
@@ -15,12 +22,8 @@ const LONG_ITEMS = { unit: 1, integration: 2, browser: 2, lab: 5, audio: 4 };
 const MACHINE_TRIALS = ['inhibitor', 'file-systems', 'saves', 'full-copy', 'share', 'service'];
 const BACKUP_DISK_TRIALS = ['catch-up', 'conversion', 'many-songs'];
 
-/**
- * @param {string} name
- * @param {readonly string[]} words as for `npm test`
- * @returns {Item}
- */
-export const longForms = (name, words) => ({
+/** @param words as for `npm test` */
+export const longForms = (name: string, words: readonly string[]): Item => ({
   name,
   withSeed: (seed) => ({
     command: ['scripts/test.mjs', ...words],
@@ -28,21 +31,17 @@ export const longForms = (name, words) => ({
   }),
 });
 
-/** @type {(suite: string, count: number) => Item[]} */
-function longFormsOfSuite(suite, count) {
-  const tests = select([suite]).selected.flatMap(({ files }) => files.filter(variesInSoak));
-  return deal(tests, Math.min(count, tests.length)).map((files, i) => longForms(`long-${suite}-${i + 1}`, files));
+function longFormsOfSuite(suite: string, count: number): Item[] {
+  const tests = filesMatching([suite]).filter(variesInSoak);
+  return balance(tests, count).map((files, i) => longForms(`long-${suite}-${i + 1}`, files));
 }
 
-/** @type {(name: string, command: string[]) => Item} */
-const unseeded = (name, command) => ({ name, withSeed: () => ({ command }) });
+const unseeded = (name: string, command: readonly string[]): Item => ({ name, withSeed: () => ({ command }) });
 
-/** @type {readonly Item[]} */
-export const ITEMS = [
+export const ITEMS: readonly Item[] = [
   ...Array.from({ length: STORY_ITEMS }, (_, i) => ({
     name: `stories-${i + 1}`,
-    /** @param {number} seed */
-    withSeed: (seed) => ({ command: [HOUSEHOLD, String(seed), String(STORIES_PER_ITEM)] }),
+    withSeed: (seed: number) => ({ command: [HOUSEHOLD, String(seed), String(STORIES_PER_ITEM)] }),
   })),
   ...Object.entries(LONG_ITEMS).flatMap(([suite, count]) => longFormsOfSuite(suite, count)),
   ...(canRunMachines ? [unseeded('machines', [MACHINES, ...MACHINE_TRIALS])] : []),

@@ -1,8 +1,7 @@
 // The only reasons for which a test may be skipped in CI. Any other skip fails the run, so that a tool that couldn't be
 // installed doesn't remove checks unnoticed.
 
-/** @type {readonly RegExp[]} */
-export const ALLOWED_SKIPS = [
+export const ALLOWED_SKIPS: readonly RegExp[] = [
   // Real music, catalogues and the OpenSubsonic specification have licences that keep them out of the repository.
   /^needs data that is not in the repository/,
   // CI runs as root to install its tools, and file permissions don't apply to root.

@@ -1,4 +1,4 @@
-// Runs compiled test files in this process, one after another. A small file spends most of its time loading tap and
+// Runs test files in this process, one after another. A small file spends most of its time loading tap and
 // the modules that it tests.
 import { registerHooks } from 'node:module';
 import { resolve } from 'node:path';
@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 
 const files = process.argv.splice(2).map((file) => pathToFileURL(resolve(file)).href);
 // Tap names temporary folders after the script, and several of these processes run at once.
-process.argv[1] = resolve(`build/test/shared-${process.pid}`);
+process.argv[1] = resolve(`build/shared-${process.pid}`);
 const { default: root } = await import('tap');
 const timeout = Number(process.env['TAP_TIMEOUT']) * 1_000;
 

@@ -1,5 +1,6 @@
 // The test runner. It builds what the selected tests need, and runs from the root of the repository.
 import { build, EVERYTHING, runNode, TSC } from './build.ts';
+import { testCodeOf } from './test-runner/imports.ts';
 import { repeatFailures } from './test-runner/repeats.ts';
 import { Report } from './test-runner/report.ts';
 import { runFiles } from './test-runner/run.ts';
@@ -33,9 +34,15 @@ async function runStaticChecks() {
   for (const command of STATIC_CHECKS) report.check(command.join(' '), await runNode(command));
 }
 
+/** @param {string} file */
+const runsReleaseInLab = (file) =>
+  ['test/lab/world.ts', 'test/fixtures/released.ts'].every((part) => testCodeOf(file).includes(part));
+
 /** @param {readonly string[]} files */
 async function bundleAndRun(files) {
   if (files.length === 0) return;
+  // Other tests build a release on first use, but the lab can't reach npm.
+  if (files.some(runsReleaseInLab)) report.check('the earlier releases', await runNode(['scripts/build-releases.ts']));
   if (options.includes('--no-build') || (await build(EVERYTHING))) await runFiles(files, report);
   else report.fail('the build');
 }

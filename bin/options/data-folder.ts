@@ -1,5 +1,5 @@
 // Where this user's peer keeps its state, by the rules of the system (XDG on Linux).
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import envPaths from 'env-paths';
 import { expandHome } from '../../lib/system/home-path.ts';
 
@@ -7,4 +7,10 @@ export interface DataOptions {
   readonly data?: string;
 }
 
-export const dataFolder = ({ data }: DataOptions): string => (data ? resolve(expandHome(data)) : envPaths('spotify-peer', { suffix: '' }).data);
+function defaultFolder(): string {
+  // env-paths ignores a relative XDG_DATA_HOME, but somebody's data may be there.
+  const base = process.platform === 'darwin' || process.platform === 'win32' ? undefined : process.env['XDG_DATA_HOME'];
+  return base ? join(base, 'spotify-peer') : envPaths('spotify-peer', { suffix: '' }).data;
+}
+
+export const dataFolder = ({ data }: DataOptions): string => (data ? resolve(expandHome(data)) : defaultFolder());

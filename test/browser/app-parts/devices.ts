@@ -3,7 +3,7 @@ import type { Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
-import { heardTo, secondOf, PHONE, shows, UNREACHABLE, type Watch } from './visitor.ts';
+import { heardTo, hold, secondOf, PHONE, shows, UNREACHABLE, type Watch } from './visitor.ts';
 
 const plays = (page: Page): Promise<void> => page.locator('.player .lamp[aria-label=Pause]').waitFor();
 
@@ -122,4 +122,24 @@ appTest('somebody else listens along, and plays other music without taking that 
   await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
   await laptop.locator('.player .source').waitFor({ state: 'detached' });
   t.ok(await sofa.locator('.player .lamp[aria-label=Pause]').isVisible(), 'Ben lent his music, and keeps his device');
+});
+
+appTest('a device that is chosen before a radio has shown its first song gets the radio', async (t, watch) => {
+  const { kitchen, attic } = await twoComputers(t);
+  const phone = await watch.visit(attic.httpUrl, { name: 'Ben', device: PHONE });
+  const laptop = await watch.visit(`${kitchen.httpUrl}/artists`, { name: 'Anna' });
+  await laptop.locator('.tile').getByRole('link').first().click();
+
+  const release = await hold(laptop, '**/api/queues/*/*/entries*');
+  await Promise.all([
+    laptop.waitForRequest('**/api/queues/*/*/entries*'),
+    laptop.getByRole('button', { name: 'Radio', exact: true }).click(),
+  ]);
+  await laptop.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
+  await laptop.getByRole('button', { name: 'Play on Ben’s phone', exact: true }).click();
+  release();
+
+  await heardTo(phone, 1);
+  await laptop.waitForURL('**/radio/**');
+  await t.resolves(laptop.locator('.player .source', { hasText: 'on Ben’s phone' }).waitFor());
 });

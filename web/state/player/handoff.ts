@@ -29,7 +29,11 @@ export class Handoff {
     const isLeaving = playsHere.peek() && devices.length > 0 && !devices.includes(device);
     if (!isLeaving || !this.#isPlaying()) return this.switchNow(devices);
 
-    const finish = (): void => this.switchNow(this.#pending?.devices ?? devices);
-    this.#pending = { devices, timer: this.#pending?.timer ?? setTimeout(finish, HANDOFF_MS) };
+    this.#pending = { devices, timer: this.#pending?.timer ?? setTimeout(() => this.finish(), HANDOFF_MS) };
+  }
+
+  /** Completes a pending handoff. */
+  finish(): void {
+    if (this.#pending) this.switchNow(this.#pending.devices);
   }
 }

@@ -117,6 +117,7 @@ offerUndoOfJumps(({ song, positionMs }, landedIn) => {
 /** New music plays on the devices that the player shows. It plays on this one instead if each of those is offline, or
  *  is a browser that has long been paused. */
 function chooseDevices(): void {
+  queueSync.finishHandoff();
   if (activeDevices.peek().every(isAbandoned)) activeDevices.value = [device];
   if (activeDevices.peek().includes(device)) becomePlayerTab();
 }
@@ -255,14 +256,13 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
   const start = async (): Promise<void> => {
     queueSync.showOwn();
     chooseDevices();
-    const isAccepted = await queueSync.update({
+    const isAccepted = await queueSync.start({
       songs: [],
       keepAdded: true,
       source: withShortHref(source),
       playing: true,
       devices: activeDevices.peek(),
     });
-    await queueSync.fetchShown();
     if (isAccepted && choice === choices && isConnected.peek() && queue.peek().source.name !== '') onStarted?.();
   };
   unlessInUse({ devices: queueSync.ownDevices() }, () => void start().catch(showError));
@@ -355,7 +355,7 @@ export function setSleep(timer: NonNullable<Update['sleep']>): void {
 /** Moves the music to other devices. It continues there at the same second. */
 export function transferPlayback(devices: readonly string[]): void {
   if (devices.includes(device)) becomePlayerTab();
-  // With nothing playing yet, this chooses where the next music will play.
-  if (current.peek() === undefined) activeDevices.value = devices;
-  reportPosition({ devices });
+  // While music is starting, a position from this page would be that of the earlier song, or a guess.
+  if (queueSync.isStarting || current.peek() === undefined) queueSync.setDevices(devices);
+  else reportPosition({ devices });
 }

@@ -66,6 +66,8 @@ export class QueueSync {
   /** The last response, and the state in it that the player was given. A local change clears the state. */
   #fetched: { readonly page: QueuePage; readonly state?: string } | undefined;
   readonly #handoff = new Handoff(() => this.#player.position()?.isPlaying);
+  /** True from sending a new list until the peers have said what is playing. The player's song may be an earlier one. */
+  #isStarting = false;
   /** True if someone else sent the shown queue to this device. */
   #wasSentHere = false;
   /** The `stateOf` a queue that was left playing on this device. That queue isn't switched to until it changes, because
@@ -110,6 +112,10 @@ export class QueueSync {
     return this.#fetched?.state === undefined ? undefined : this.#fetched.page;
   }
 
+  get isStarting(): boolean {
+    return this.#isStarting;
+  }
+
   get hasUnsent(): boolean {
     return !this.#updates.isEmpty;
   }
@@ -117,6 +123,7 @@ export class QueueSync {
   /** Stops following the peers. @returns the updates of the shown queue that may not have reached them */
   detach(local: (update: Update) => void): readonly Update[] {
     this.#local = local;
+    this.#isStarting = false;
     this.#handoff.switchNow(activeDevices.peek());
     return this.#updates.takeBack(shown.peek());
   }
@@ -142,10 +149,39 @@ export class QueueSync {
     this.#hasSlept = false;
     this.#invalidate();
     if (update.devices) this.#handoff.switchTo(update.devices);
-    if (!this.#local) return this.#updates.add(owner, update);
+    if (this.#local) {
+      this.#local(update);
+      return Promise.resolve(true);
+    }
 
-    this.#local(update);
-    return Promise.resolve(true);
+    if (update.songs) this.#isStarting = true;
+    return this.#updates.add(owner, update);
+  }
+
+  /** Starts music that the peers choose, and passes it on to the player. @returns false if it was refused */
+  async start(update: Update): Promise<boolean> {
+    const isAccepted = await this.update(update);
+    await this.fetchShown();
+
+    // A later change, such as the choice of a speaker, has outdated that response.
+    while (this.#isStarting) {
+      if (this.hasUnsent) await this.#updates.send();
+      if (this.hasUnsent) break;
+      await this.fetchShown();
+    }
+    return isAccepted;
+  }
+
+  /** Moves the shown queue to other devices, and leaves its song and position to the peers. Without a queue, this only
+   *  chooses where the next music will play. */
+  setDevices(devices: readonly string[]): void {
+    if (this.#isStarting || queues.peek().some(isShown)) void this.update({ devices });
+    else this.#handoff.switchNow(devices);
+  }
+
+  /** Ends the overlap after a move, so that `activeDevices` are those that were chosen last. */
+  finishHandoff(): void {
+    this.#handoff.finish();
   }
 
   /** Sends the player's position to the peers. @param start a new list, which the current entry belongs to */
@@ -228,6 +264,7 @@ export class QueueSync {
       if (!isNotFound(error)) throw error;
     });
     if (this.#hasChangedSince(count) || !isShown(owner)) return;
+    this.#isStarting = false;
     if (response === undefined) return isListed ? undefined : this.#leave(owner);
 
     const page = { entries: before?.entries ?? [], ...response };

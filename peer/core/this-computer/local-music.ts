@@ -4,7 +4,7 @@ import type { Background } from '../../../lib/async/background.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { sentenceOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
+import { REQUESTED_FILES_MAX, SCAN_WAIT_MS } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -101,6 +101,8 @@ export class OwnMusic implements MachineMusic {
   #announced: { readonly session: Session; readonly isUnfinished: boolean } | undefined;
   /** Whether the unfinished scan began without any songs. */
   #hadNoSongs = false;
+  /** When the last scan ended; infinite while one is running. */
+  #scanEndedAt: Millis = -Infinity;
   #hasReportedLosses = false;
   #endFirstScan = (): void => undefined;
   /** Resolves when the first pass over the folders has ended, whether or not it succeeded. */
@@ -210,6 +212,7 @@ export class OwnMusic implements MachineMusic {
       },
       onOtherFiles: () => onChange('scan'),
       onProgress: (progress) => {
+        this.#scanEndedAt = progress.scanning ? Infinity : Math.min(this.#scanEndedAt, clock.now());
         this.#announcer.setScanning(progress.scanning);
         this.#announceScanState();
         log('scan', { ...progress });
@@ -271,8 +274,10 @@ export class OwnMusic implements MachineMusic {
     // Before any file is counted, only a computer without songs is known to have a scan ahead of it.
     const isFirstScan = this.#hadNoSongs && this.#scanner.folders.length > 0;
     const isLarge = scanning && filesTotal > FEW_FILES;
+    // The last songs of a scan take a moment to be stored, announced and received.
+    const hasJustEnded = this.#options.clock.now() < this.#scanEndedAt + SCAN_WAIT_MS;
     return {
-      hasWaitingFiles: scanning,
+      hasWaitingFiles: scanning || hasJustEnded,
       isIncomplete: this.scanning() && (isFirstScan || isLarge || disk !== 'ok'),
       progress: scanProgressJson(this.#scanner.progress),
       disk,
@@ -281,17 +286,20 @@ export class OwnMusic implements MachineMusic {
 
   /** Moves the files that match a search to the front of the scan.
    *  @param wait whether to wait for nothing, for the best match, or for its whole folder
-   *  @returns the songs of the files that it waited for */
+   *  @returns the songs of the files that it waited for, and the matching songs that were read before */
   async scanFirst(words: string, wait: ScanWait): Promise<readonly SongId[]> {
-    if (!this.#scanner.progress.scanning) return [];
-
     const late = new AbortController();
     const cancel = this.#options.clock.after(SCAN_WAIT_MS, () => late.abort());
     const files = await this.#scanner.readFirst(words, wait, late.signal).finally(cancel);
+    if (wait === 'nothing') return [];
 
-    // This also ends the pause in which a long scan gathers its announcements.
-    if (files.length > 0) await (await this.#options.session()).ownRegisters.settled();
-    return files.flatMap((file) => file?.description?.song ?? []);
+    // A file that has just been read is no longer waiting, but not in any library yet. This also ends the pause in which
+    // a long scan gathers its announcements.
+    const { ownRegisters, catalog } = await this.#options.session();
+    await ownRegisters.settled();
+
+    const matches = (await catalog.soFar()).index.search(words, { limit: REQUESTED_FILES_MAX });
+    return [...new Set([...files.flatMap((file) => file?.description?.song ?? []), ...matches])];
   }
 
   get hasChangesToScan(): boolean {

@@ -1,7 +1,7 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { type Millis, within } from '../../../lib/time.ts';
+import type { Millis } from '../../../lib/time.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { librariesFor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -9,7 +9,7 @@ import { written } from '../shared.ts';
 
 /** The most songs that a search returns. */
 const FOUND = 10;
-/** A search waits this long for the list of running scans. */
+/** A search waits this long for the progress of each running scan. */
 const SCANS_MS: Millis = 250;
 
 export const partyHandlers: Handlers<typeof partyRoutes> = {
@@ -61,9 +61,8 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const words = query.q.trim();
     core.scans.request(words);
 
-    // Party guests can't call the usual route for scans, so they get the running scans here. The scans are left out if
-    // a computer is slow to answer.
-    const scans = (await within(core.clock, SCANS_MS, core.scans.list()))?.filter(({ online }) => online) ?? [];
+    // Party guests can't call the usual route for scans, so they get the running scans here.
+    const scans = (await core.scans.list(SCANS_MS)).filter(({ online }) => online);
     const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0, libraries: await librariesFor(call) });
     return { songs, ...(scans.length > 0 && { scans }) };
   },

@@ -37,11 +37,7 @@ export async function stopPeer(data: string): Promise<boolean> {
     .catch(() => undefined);
   const client = pid ? await reach(data, pid) : undefined;
   if (!pid || !client) return false;
-  await client.api('POST /api/stop').catch((error: unknown) => {
-    // Releases before 0.3 have no such route.
-    if (codeOf(error) !== 'UNSUPPORTED') throw error;
-    process.kill(pid, 'SIGTERM');
-  });
+  await client.api('POST /api/stop');
   for (const deadline = performance.now() + EXIT_WAIT_MS; await isAlive(pid); await sleep(POLL_MS))
     if (performance.now() > deadline) throw new PeerError('TIMED_OUT', `still running; end process ${pid} by hand`);
   return true;

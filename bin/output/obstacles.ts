@@ -10,7 +10,7 @@ type Reason = Exclude<ObstacleReason, 'changed' | 'cue-track' | 'link' | 'in-bac
 const TEXTS: Readonly<Record<Reason, (computer: string) => string>> = {
   offline: (computer) => `${computer} is offline; switch it on and try again`,
   'old-release': (computer) =>
-    `${computer} runs an older release, or did when the files were uploaded; update it, or remove the files by hand`,
+    `${computer} got these files with a release that couldn't undo uploads; remove them by hand`,
   'folder-missing': (computer) => `the music folder on ${computer} is gone or unplugged; connect it and try again`,
   'read-only': (computer) => `the music folder on ${computer} is read-only; allow writing and try again`,
   'disk-full': (computer) => `the disk on ${computer} is full; free up space and try again`,

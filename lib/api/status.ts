@@ -172,7 +172,7 @@ const VerificationSchema = object({
   skipped: { ...count, description: 'Files that were unreadable, online-only or being edited during that check' },
   damaged: { ...count, description: 'Damaged originals on this computer. GET /api/files lists their paths.' },
   damagedSongs: array(object({ id, title: text, artist: text }), { description: 'The first few of them' }),
-  notVerifying: array(object({ id, name: text, reason: oneOf(['older-release', 'off']) }), {
+  notVerifying: array(object({ id, name: text, reason: oneOf(['off']) }), {
     description: "Other computers that don't check their files",
   }),
 });

@@ -122,7 +122,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   leaving: object;
   'untrusted-network': { lan: LanJson };
   'other-house': { house: string; other: Named };
-  'not-verifying': { reason: 'older-release' | 'off' };
+  'not-verifying': object;
 }
 
 /** A problem as a check reports it. `computer` defaults to this computer. */

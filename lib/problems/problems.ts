@@ -73,7 +73,7 @@ function* fileProblems({ peer, members, catalog, copies, copyOnly, verification 
   if (onRetiring > 0) yield { kind: 'files-on-retiring', songs: onRetiring, computer: staying };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
 
-  for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
+  for (const { id, name } of notVerifying) yield { kind: 'not-verifying', computer: { id, name } };
 }
 
 function* offlineSongs(status: StatusJson): Iterable<Detected> {

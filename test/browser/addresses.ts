@@ -104,9 +104,6 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
     '/house/this-computer#network': '/house/this-computer#network',
     '/': '/?app',
     '/#anything': '/?app#anything',
-    '/settings/advanced': '/?app#at=/house/this-computer',
-    '/settings/advanced#network': '/?app#at=/house/this-computer#network',
-    '/#at=/settings/advanced#copies': '/?app#at=/house/this-computer#copies',
   };
   for (const [from, to] of Object.entries(opened)) {
     await phone.open(from);

@@ -2,6 +2,4 @@ import t from 'tap';
 import { NINTH } from '../fixtures/released.ts';
 import { options, upgradeFrom } from './away-parts/upgrade-story.ts';
 
-t.test(`a private house of ${NINTH} loses nothing when its computers are updated one at a time`, options, (t) =>
-  upgradeFrom(t, NINTH),
-);
+t.test(`a private house of ${NINTH} loses nothing in the upgrade`, options, (t) => upgradeFrom(t, NINTH));

@@ -115,7 +115,7 @@ appTest('a link to a section expands it and brings it into view', async (t, watc
   const links = {
     '/settings#history': '/settings#history',
     '/house#music': '/house#music',
-    '/settings/advanced#computer': '/house/this-computer#computer',
+    '/house/this-computer#computer': '/house/this-computer#computer',
     '/house#lookup': '/house#lookup',
     '/house/this-computer#copies': '/house/this-computer#copies',
   };

@@ -51,10 +51,10 @@ appTest('two taps from Home tell a phone whether the laptop may be switched off'
 appTest('a computer that is off with the only files is named, with its songs and its version', async (t, watch) => {
   const folders = await home(t);
   await addAlbums(folders, [WINDOW]);
-  const desk = await computer(t, 'desk', undefined, { cacheBytes: 0, version: '0.9.0' });
-  const laptop = await computer(t, 'laptop', folders, { version: '0.9.1' });
+  const desk = await computer(t, 'desk', undefined, { cacheBytes: 0, version: '0.10.0' });
+  const laptop = await computer(t, 'laptop', folders, { version: '0.10.1' });
   const page = await watch.visit(`${desk.peer.httpUrl}/house`, { name: 'Anna' });
-  await page.locator('.window', { hasText: 'Version 0.9.1' }).getByText('3 only here').waitFor();
+  await page.locator('.window', { hasText: 'Version 0.10.1' }).getByText('3 only here').waitFor();
   await laptop.peer.stop();
   const item = page.locator('.attention > li', { hasText: '3 songs are unavailable until you switch laptop on.' });
   await item.getByText('Show songs').click();

@@ -1,5 +1,5 @@
 // Upgrades a private house. The laptop has an album and the backup disk, and the desk has another album and two
-// books. Anna's phone has downloads and unsent changes, and she is halfway through both books. A house of 0.9 is
+// books. Anna's phone has downloads and unsent changes, and she is halfway through both books. A house of 0.10 is
 // updated one computer at a time.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { Browser } from '../../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { EIGHTH, NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { EIGHTH, type NINTH, releasedMissing, releasedProgram, TENTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { addAccounts, logInBoth, type Logins, start, update, upgrade } from '../../fixtures/houses/upgraded.ts';
@@ -178,7 +178,7 @@ async function checkPlaying(t: Test, phone: Phone, path: string, title: string):
 
 export const options = { skip: withChromium.skip || releasedMissing() };
 
-export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH): Promise<void> {
+export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH | typeof TENTH): Promise<void> {
   const partsListed = release === EIGHTH ? 2 : 4;
   const tones = await toneHouse(t, [ALBUM, DESK_ALBUM, TIDE, TALE]);
   await tones.peer.stop();
@@ -270,7 +270,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
   const places = [inTide, inTale];
   await phone.go(albumPath);
   await makeChanges(phone);
-  const unsent = ['addition', ...(release === NINTH ? ['place'] : []), 'plays', 'skips', 'songs'];
+  const unsent = ['addition', ...(release === EIGHTH ? [] : ['place']), 'plays', 'skips', 'songs'];
   t.strictSame(...(await eventually(() => unsentOn(phone), unsent)), 'the changes wait');
   await phone.page.goto('about:blank');
 
@@ -328,7 +328,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
   const oldApp = await storedApp();
   await phone.page.goto('about:blank');
 
-  if (release === EIGHTH) [laptop, desk] = await upgrade(t, laptop, desk);
+  if (release !== TENTH) [laptop, desk] = await upgrade(t, laptop, desk);
   else {
     laptop = await update(t, laptop);
     await checkHouse('after the first update', BEFORE, [inTide, inTaleAtHome]);
@@ -342,7 +342,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
     const listed = async () => (await laptop.api.album(name, parts.length, 'mp3')).map(({ id }) => id);
     t.strictSame(...(await eventually(listed, parts)), `${name} is now whole and in order`);
   }
-  if (release === EIGHTH) await checkHouse('after the upgrade', BEFORE, [inTide, inTaleAtHome]);
+  if (release !== TENTH) await checkHouse('after the upgrade', BEFORE, [inTide, inTaleAtHome]);
   else await checkHouse('after the last update', AFTER, places);
   await checkPhone('the phone in the upgraded house');
   t.ok((await storedApp()) !== oldApp, 'the phone has stored a newer app');

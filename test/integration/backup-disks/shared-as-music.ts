@@ -120,7 +120,7 @@ t.test("another computer's folder pauses the disk while that computer is off, un
   const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
   const before = await hashesIn(disk);
   await desk.api.post('folders/add', { path: onDisk(disk, 'Music', 'Reeds') });
-  t.match(await caughtUp(desk, laptop), [{ state: 'paused', sharedBy: ['desk'], cannotPause: undefined }]);
+  t.match(await caughtUp(desk, laptop), [{ state: 'paused', sharedBy: ['desk'] }]);
   t.equal((await laptop.peer.core.session()).backupDisks.copies.payloads.length, 2, 'the other songs remain copies');
   await Promise.all([desk.peer.stop(), laptop.peer.stop()]);
   await fill(laptop.music, { 'new.flac': song(9) });

@@ -4,20 +4,20 @@ import { Client } from '../../../bin/client.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH, NINTH, releasedMissing } from '../../fixtures/released.ts';
+import { NINTH, TENTH, releasedMissing } from '../../fixtures/released.ts';
 
 const RESTART = /an older version is still running on this computer; restart/;
 
-t.test('commands ask to restart release 0.8, and stop it', { skip: releasedMissing() }, async (t) => {
-  const { data } = await releasedComputer(t, EIGHTH, {});
+t.test('commands ask to restart release 0.9, and stop it', { skip: releasedMissing() }, async (t) => {
+  const { data } = await releasedComputer(t, NINTH, {});
   for (const command of ['status', 'likes', 'storage'])
     t.match(await quickly(command, '--data', data), { code: 1, stdout: /^$/, stderr: RESTART }, command);
   t.match(await quickly('stop', '--data', data), { code: 0, stdout: /^Stopped/ });
 });
 
-t.test('commands work with release 0.9', { skip: releasedMissing() }, async (t) => {
-  const { data } = await releasedComputer(t, NINTH, {});
-  t.match(await quickly('status', '--data', data), { code: 0, stdout: /^version +0\.9\.0/m });
+t.test('commands work with release 0.10', { skip: releasedMissing() }, async (t) => {
+  const { data } = await releasedComputer(t, TENTH, {});
+  t.match(await quickly('status', '--data', data), { code: 0, stdout: /^version +0\.10\.0/m });
 });
 
 t.test("a route or an option that a peer doesn't know is answered with the computer to update", async (t) => {

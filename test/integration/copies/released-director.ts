@@ -1,8 +1,8 @@
-// Copies are made in both directions between this version and 0.9, whichever of them plans the copies.
+// Copies are made in both directions between this version and 0.10, whichever of them plans the copies.
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -10,9 +10,9 @@ import { until } from '../../lab/until.ts';
 const SONGS_EACH = 20;
 
 for (const isOldDirector of [true, false]) {
-  const title = `all songs are copied when 0.9 ${isOldDirector ? 'plans the copies' : 'only copies'}`;
+  const title = `all songs are copied when 0.10 ${isOldDirector ? 'plans the copies' : 'only copies'}`;
   t.test(title, { skip: releasedMissing() }, async (t) => {
-    const program = releasedProgram(NINTH);
+    const program = releasedProgram(TENTH);
     const folders = await home(t);
     const old = await home(t);
     for (let i = 0; i < SONGS_EACH; i++)

@@ -18,7 +18,7 @@ import { carryOut } from '../../fixtures/command.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -555,13 +555,13 @@ t.test('moving in and then restoring a backup gives one person, despite renames'
   t.strictSame(await everyoneOn(theirs), oneEach('Annie'));
 });
 
-t.test('release 0.9 passes on whose backup was restored, and opens it', { skip: releasedMissing() }, async (t) => {
+t.test('release 0.10 passes on whose backup was restored, and opens it', { skip: releasedMissing() }, async (t) => {
   const { ours, theirs, file, code } = await withBackup(t, { hasAccounts: false });
   await theirs.peer.core.backups.merge(file, { profile: 'Annie' });
   const { music, data } = await home(t);
   const group = `${GROUP.host}:${GROUP.port}`;
   const args = [music, '--data', data, '--network', networkOf(t), '--group', group];
-  const { http } = await startProgram(t, releasedProgram(NINTH), args);
+  const { http } = await startProgram(t, releasedProgram(TENTH), args);
   const authorization = `Bearer ${(await readFile(join(data, 'token'), 'utf8')).trim()}`;
   const older = async (path: string, body?: object): Promise<any> => {
     const headers = { authorization, 'content-type': 'application/json' };

@@ -1,4 +1,4 @@
-// Shown folders beside a computer of release 0.9, and when houses are merged, left or rebuilt.
+// Shown folders beside a computer of release 0.10, and when houses are merged, left or rebuilt.
 import t from 'tap';
 import { ALBUMS, laptopWithDisk, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
@@ -6,16 +6,16 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { librarySizesIn, shownPathsIn } from '../../fixtures/folder-registers.ts';
 import { laptopFromFriend } from '../../fixtures/houses/two-houses.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { NINTH, releasedMissing } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const storeOf = async ({ peer }: Computer) => (await peer.core.session()).store;
 const shownOn = async (one: Computer): Promise<string[]> => shownPathsIn(await storeOf(one));
 const show = ({ api, music }: Computer) => api.post('folders/show', { path: music, isShown: true });
 
-t.test('a computer of 0.9 keeps working, and passes the registers on', { skip: releasedMissing() }, async (t) => {
+t.test('a computer of 0.10 keeps working, and passes the registers on', { skip: releasedMissing() }, async (t) => {
   const desk = await withMusic(t, 'desk', { 'Zq-tapes/Zq-one.flac': song(1) });
-  const old = await releasedComputer(t, NINTH, { 'two.flac': song(2) });
+  const old = await releasedComputer(t, TENTH, { 'two.flac': song(2) });
   await settled(desk, old.api);
   await show(desk);
   await desk.api.post('folders/library', { path: desk.music, name: 'Kids' });

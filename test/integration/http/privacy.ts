@@ -241,15 +241,6 @@ t.test('another computer enforces the settings too', async (t) => {
     (names) => names.includes('Favourites'),
   );
   t.notOk(there.value.includes(SECRET.name));
-
-  // Without this register, release 0.9 warns that the computer shows private data.
-  const announcers = async (): Promise<string[]> => {
-    const origins: string[] = [];
-    for await (const winners of (await peer.core.session()).store.registers('holding/feature/privacy'))
-      origins.push(...winners.map(({ origin }) => origin));
-    return origins;
-  };
-  await until('it has announced that', announcers, (origins) => origins.includes(attic.core.id));
   await attic.stop();
   await peer.core.forget(attic.core.id);
 });

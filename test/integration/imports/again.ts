@@ -10,7 +10,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { NINTH, type Release, releasedMissing, releasedProgram, TENTH } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const artist = 'Ida Wren';
@@ -23,8 +23,8 @@ const MARKS = [
 ] as const;
 const needsRelease = { skip: releasedMissing() };
 
-const runNinth = async (...args: string[]): Promise<string> =>
-  (await promisify(execFile)(process.execPath, [releasedProgram(NINTH), ...args])).stdout;
+const runOn = async (release: Release, ...args: string[]): Promise<string> =>
+  (await promisify(execFile)(process.execPath, [releasedProgram(release), ...args])).stdout;
 
 const dataOf = ({ peer }: Computer) =>
   peer.core.people(({ playlists, stars, ratings, hidden }) => ({
@@ -53,7 +53,7 @@ t.test('the command undoes no unlike or removal after an import by release 0.9',
   const pathOf = (name: string): string => join(old.data, '..', name);
   for (const [name, content] of Object.entries(exports)) await writeFile(pathOf(name), JSON.stringify(content));
   const command = ['import', ...Object.keys(exports).map(pathOf), '--profile', 'Anna'];
-  await runNinth(...command, '--data', old.data);
+  await runOn(NINTH, ...command, '--data', old.data);
   await old.stop();
 
   const laptop = await computer(t, 'laptop', old);
@@ -71,10 +71,10 @@ t.test('the command undoes no unlike or removal after an import by release 0.9',
 });
 
 t.test(
-  'release 0.9 neither loses nor misreads waiting marks, and restores a backup of them',
+  'release 0.10 neither loses nor misreads waiting marks, and restores a backup of them',
   needsRelease,
   async (t) => {
-    const old = await releasedComputer(t, NINTH, {});
+    const old = await releasedComputer(t, TENTH, {});
     const attic = await computer(t, 'attic');
     const play = { type: 'play', song: { artist, title: 'Pier' }, at: Date.UTC(2024, 2, 1) } as const;
     const list = { type: 'playlist', name: 'Walk', songs: [play.song] } as const;
@@ -82,7 +82,7 @@ t.test(
     await eventually(async () => (await old.api.get('wishlist?profile=Anna')).albums[0]?.plays, 1);
     const backup = join(attic.data, '../backup.gz');
     await attic.run('backup', backup);
-    t.match(await runNinth('restore', '--backup', backup, '--data', old.data), /already has/);
+    t.match(await runOn(TENTH, 'restore', '--backup', backup, '--data', old.data), /already has/);
 
     // Left alone, the old computer resolves the play, and so rewrites a part of the record.
     await attic.peer.stop();

@@ -13,7 +13,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { runImport } from '../../fixtures/clients/imports.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { NINTH, type Release, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { TENTH, type Release, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -262,7 +262,7 @@ t.test('imports give the same result on two computers', async (t) => {
 });
 
 t.test(
-  'files that release 0.3 imported add no duplicates, and 0.9 reads the new backup',
+  'files that release 0.3 imported add no duplicates, and 0.10 reads the new backup',
   { skip: releasedMissing() },
   async (t) => {
     const folders = await withMusic(t);
@@ -304,7 +304,7 @@ t.test(
     await attic.peer.stop();
 
     const other = await home(t);
-    const restored = await new Listener((await start(NINTH, other)).http, other).post('backup/restore', {
+    const restored = await new Listener((await start(TENTH, other)).http, other).post('backup/restore', {
       file: await readFile(file, 'base64'),
     });
     t.has(restored, { added: { likes: 3, plays: 6 } });

@@ -12,7 +12,7 @@ import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { cueSheet } from '../../fixtures/music/cue.ts';
 import { playlistsOn, shows } from '../../fixtures/music/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
@@ -188,14 +188,14 @@ t.test('mixes are only offered, a cue sheet is expanded, and an older copy is no
 });
 
 t.test(
-  'members, release 0.9 and backups get no path, and a restore follows again',
+  'members, release 0.10 and backups get no path, and a restore follows again',
   { skip: releasedMissing() },
   async (t) => {
     const folders = await homeWithMix(t);
     const hall = await home(t);
     const { mix } = folders;
     const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const started = await startProgram(t, releasedProgram(NINTH), [hall.music, ...options]);
+    const started = await startProgram(t, releasedProgram(TENTH), [hall.music, ...options]);
     const old = new Listener(started.http, hall);
     const attic = await computer(t, 'attic', folders);
     const url = attic.peer.httpUrl;

@@ -7,7 +7,7 @@ import { flac } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { homeWithPlaylist, playlistsOn, save, shows } from '../../fixtures/music/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
@@ -77,11 +77,11 @@ t.test("an import skips albums' own files, and the rest are followed until they 
   t.same(await playlistsOn(laptop.api), all);
 });
 
-t.test('release 0.9 shows a playlist whose file has moved', { skip: releasedMissing() }, async (t) => {
+t.test('release 0.10 shows a playlist whose file has moved', { skip: releasedMissing() }, async (t) => {
   const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
   const hall = await home(t);
   const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const old = new Listener((await startProgram(t, releasedProgram(NINTH), [hall.music, ...options])).http, hall);
+  const old = new Listener((await startProgram(t, releasedProgram(TENTH), [hall.music, ...options])).http, hall);
   const { api } = await computer(t, 'attic', folders);
   await api.act('playlists/import', { path: folders.file, follow: true });
   await api.post('folders/rescan', {});

@@ -13,7 +13,7 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const SHORE = {
@@ -336,8 +336,8 @@ t.test('plays are the same in any order, and an undone import might never have h
   }
 });
 
-t.test('release 0.9 sees an import disappear', { skip: releasedMissing() }, async (t) => {
-  const program = releasedProgram(NINTH);
+t.test('release 0.10 sees an import disappear', { skip: releasedMissing() }, async (t) => {
+  const program = releasedProgram(TENTH);
   const { attic } = await withMusic(t);
   const hall = await home(t);
   const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];

@@ -7,7 +7,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { busyPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { NINTH, releasedMissing } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { type Home, home } from '../../fixtures/whole-peer.ts';
@@ -110,11 +110,11 @@ t.test('searches and a restart halfway change no id, like or playlist', { skip: 
     playlist: (await api.get(`playlists/${playlist}`)).items.map(({ songId }: any) => songId),
   });
 
-  const old = await releasedComputer(t, NINTH, {});
+  const old = await releasedComputer(t, TENTH, {});
   const first = await scanning(t);
   await first.api.post('scans/first', { q: 'sugarcane' });
   const playlist = await keep(first.api);
-  t.same(...(await eventually(() => titlesIn(old.api, 'search?q=sugarcane'), ['Sugarcane'])), '0.9 lists it too');
+  t.same(...(await eventually(() => titlesIn(old.api, 'search?q=sugarcane'), ['Sugarcane'])), '0.10 lists it too');
   await first.peer.stop();
 
   const second = await scanning(t, first);

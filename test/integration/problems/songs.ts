@@ -114,7 +114,7 @@ t.test('an attic with music, and a hall with its copies', async (t) => {
 
   await t.test('the monthly check is turned on again', async (t) => {
     await hall.api.post('storage', { verify: false });
-    await expectProblem(t, attic, 'not-verifying', { reason: 'off', computer: { name: 'hall' } });
+    await expectProblem(t, attic, 'not-verifying', { computer: { name: 'hall' } });
     await hall.api.post('storage', { verify: true });
     await expectFixed(t, attic, 'not-verifying', 'turn-on-check');
     await expectHealthy(t);

@@ -6,7 +6,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
-import { EIGHTH, FIRST, NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { NINTH, FIRST, TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 
@@ -46,9 +46,9 @@ async function addSong(computer: Running, number: number): Promise<void> {
   await computer.api.post('folders/rescan', {});
 }
 
-t.test(`a ${EIGHTH} house with a backup disk is updated one computer at a time`, { skip }, async (t) => {
-  const oldAttic = await startWith(t, releasedProgram(EIGHTH), 'attic', { '1.flac': song(1) });
-  const oldHall = await startWith(t, releasedProgram(EIGHTH), 'hall', { '2.flac': song(2) });
+t.test(`a ${NINTH} house with a backup disk is updated one computer at a time`, { skip }, async (t) => {
+  const oldAttic = await startWith(t, releasedProgram(NINTH), 'attic', { '1.flac': song(1) });
+  const oldHall = await startWith(t, releasedProgram(NINTH), 'hall', { '2.flac': song(2) });
   const disk = join((await home(t)).music, 'usb');
   await eventually(async () => (await oldHall.status()).copies?.protected, 2);
   await oldAttic.api.post('storage/disks', { folder: disk });
@@ -104,9 +104,9 @@ t.test(`a new computer that meets only ${FIRST} is in its house after the update
     t.strictSame(...(await eventually(() => playlistsOn(computer), ['New side', 'Old side'])));
 });
 
-t.test(`a ${NINTH} computer works with both sides, and nobody blames the network`, { skip }, async (t) => {
-  const old = await startWith(t, releasedProgram(EIGHTH), 'attic', { '1.flac': song(1) });
-  const bridge = await startWith(t, releasedProgram(NINTH), 'hall', { '2.flac': song(2) });
+t.test(`a ${TENTH} computer works with both sides, and nobody blames the network`, { skip }, async (t) => {
+  const old = await startWith(t, releasedProgram(NINTH), 'attic', { '1.flac': song(1) });
+  const bridge = await startWith(t, releasedProgram(TENTH), 'hall', { '2.flac': song(2) });
   await addPlaylist(old, 'Old side');
   const laptop = await startWith(t, PROGRAM, 'laptop', { '3.flac': song(3) });
   await expectProblem(t, laptop.status, 'other-version', { other: { name: 'attic' } });

@@ -1,5 +1,5 @@
 // Books, shows and rips that 0.9 has scanned are corrected after the update, and keep everything that people stored.
-// Another computer stays on 0.9. The rules themselves are tested in test/unit/storage/library/spoken/.
+// So does another computer, which only had their descriptions. The rules are tested in test/unit/storage/library/spoken/.
 import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
@@ -78,7 +78,7 @@ async function storedOn(api: Listener, playlist: string) {
 }
 
 t.test(`a library of ${NINTH} is corrected, and loses nothing`, { skip: releasedMissing() }, async (t) => {
-  const [old, staying] = await Promise.all([releasedComputer(t, NINTH, files), releasedComputer(t, NINTH, {})]);
+  const [old, other] = await Promise.all([releasedComputer(t, NINTH, files), releasedComputer(t, NINTH, {})]);
   const count = Object.keys(files).length;
   await eventually(async () => (await old.api.get('search?q=&limit=100')).songs.length, count);
 
@@ -102,8 +102,8 @@ t.test(`a library of ${NINTH} is corrected, and loses nothing`, { skip: released
   const before = await storedOn(old.api, playlist);
   t.match(before, { edited: { length: 2 }, liked: { length: count }, played: { length: 2 }, finished: { length: 3 } });
   t.equal(before.places.length, 3);
-  await eventually(() => storedOn(staying.api, playlist).catch(String), before);
-  await old.kill();
+  await eventually(() => storedOn(other.api, playlist).catch(String), before);
+  await Promise.all([old.kill(), other.stop()]);
 
   const api = new Listener((await settledPeer(t, old)).httpUrl, old);
   t.strictSame(...(await eventually(() => shelfOn(api), CORRECTED)));
@@ -111,10 +111,11 @@ t.test(`a library of ${NINTH} is corrected, and loses nothing`, { skip: released
   const current = (await albumsOn(api)).map(({ id }) => id);
   t.strictSame((await api.get('stars/ids?profile=Anna')).albums.sort(), current.sort(), 'every album is still liked');
 
-  await eventually(async () => (await shelfOn(staying.api)).includes('Marsh: Reed 1,Reed 2'), true);
-  t.strictSame(await storedOn(staying.api, playlist), before, `the computer with ${NINTH} has lost nothing`);
+  const otherApi = new Listener((await settledPeer(t, other)).httpUrl, other);
+  t.strictSame(...(await eventually(() => shelfOn(otherApi), CORRECTED)));
+  t.strictSame(await storedOn(otherApi, playlist), before, 'the other computer has lost nothing');
 
-  for (const computer of [api, staying.api]) {
+  for (const computer of [api, otherApi]) {
     for (const { id, name, tracks } of albums) {
       const now = (await computer.get(`albums/${id}`)).tracks.map((track: any) => track.id);
       const isFound = tracks.some((track: any) => now.includes(track.id));

@@ -1,5 +1,5 @@
 // Release 0.9 lists a book with a cue sheet as its tracks. Everything that was done to those holds for the book after the
-// update, also while a 0.9 computer stays in the house.
+// update, and the tracks' ids, which phones and music apps still hold, keep working.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
@@ -25,12 +25,12 @@ t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { ski
     await writeFile(join(music, 'rip.m4a'), m4a({ seconds: 240 + i }));
     await writeFile(join(music, 'rip.cue'), bookSheet('rip.m4a', TITLES).replace('Gale', i === 0 ? 'Gale' : 'Tide'));
   }
-  const [outdated, { api: old }] = await Promise.all([
+  const [oldAttic, oldCellar] = await Promise.all([
     start(releasedProgram(NINTH), 'attic', attic),
     start(releasedProgram(NINTH), 'cellar', cellar),
   ]);
 
-  const before = outdated.api;
+  const before = oldAttic.api;
   const listed = await before.album('Gale', 4, 'wav');
   const [calm, breeze, storm, wreck] = listed.map(({ id }) => id);
   const tracks = [calm, breeze, storm, wreck];
@@ -49,10 +49,13 @@ t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { ski
   const playlist = await before.act('playlists', { name: 'Best', songs: [storm, calm] });
   await before.act('corrections', { songs: tracks, album: 'The Gale', year: 1931 });
   await before.act('corrections', { songs: [breeze], title: 'Gust' });
-  await old.album('The Gale', 4, 'wav');
-  await outdated.stop();
+  await oldCellar.api.album('The Gale', 4, 'wav');
+  await Promise.all([oldAttic.stop(), oldCellar.stop()]);
 
-  const { api } = await start(PROGRAM, 'attic', attic);
+  const [{ api }, { api: other }] = await Promise.all([
+    start(PROGRAM, 'attic', attic),
+    start(PROGRAM, 'cellar', cellar),
+  ]);
   const book = (await api.album('The Gale', 1, 'm4a'))[0]?.id;
   const placeOn = async (computer: Listener) => {
     const { bookmarks, finished } = await computer.get('bookmarks?profile=Anna');
@@ -79,19 +82,18 @@ t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { ski
 
   await heard(api, book, 150_000);
   await api.act('stars', { albums: [song.albumId], starred: true });
-  await eventually(async () => (await old.get('stars?profile=Anna')).albums.length, 1);
-  t.same((await old.get('bookmarks?profile=Anna')).bookmarks[1].songIds, [storm], 'the old computer keeps its marks');
+  await eventually(async () => (await other.get('stars?profile=Anna')).albums.length, 1);
   await hasPlace([[book], 150_000]);
 
-  await heard(old, breeze, 30_000);
+  await heard(other, breeze, 30_000);
   await hasPlace([[book], 90_000]);
-  await heard(old, storm, 60_000);
+  await heard(other, storm, 60_000);
   await hasPlace([[book], 180_000]);
-  await heard(old, wreck, 60_000);
+  await heard(other, wreck, 60_000);
   await hasPlace('finished');
   await api.act('bookmarks', { places: [{ song: book, positionMs: 0, isFinished: false }] });
   t.not(await placeOn(api), 'finished', "the tracks' marks don't undo Mark as unfinished");
 
-  t.equal((await old.album('The Gale', 4, 'wav'))[1]?.title, 'Gust');
-  for (const computer of [api, old]) t.same((await computer.get('trash')).songs, []);
+  t.equal((await other.get(`songs/${breeze}`)).title, 'Gust');
+  for (const computer of [api, other]) t.same((await computer.get('trash')).songs, []);
 });

@@ -10,7 +10,6 @@ import { frame, tag } from '../../fixtures/music/id3v2-frames.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { NINTH, releasedMissing } from '../../fixtures/released.ts';
-import { home } from '../../fixtures/whole-peer.ts';
 
 const options = { skip: releasedMissing() };
 const tagEncoding = 'windows-1251';
@@ -56,12 +55,13 @@ t.test('an edit outlasts a new reading and changes to other tags, but not a chan
 
 t.test('an edit outlasts the loss of its computer, when another one reads the file differently', options, async (t) => {
   const old = await editedWithNinth(t);
-  const folders = await home(t);
-  const api = new Listener((await settledPeer(t, folders, { tagEncoding })).httpUrl, folders);
-  await shows(api, 'Boats, ß, Quay');
-  await old.kill();
+  const other = await releasedComputer(t, NINTH, {});
+  await shows(other.api, 'Boats, ß, Quay');
+  await Promise.all([old.kill(), other.stop()]);
 
-  await fill(folders.music, await files());
+  const api = new Listener((await settledPeer(t, other, { tagEncoding })).httpUrl, other);
+  await shows(api, 'Boats, ß, Quay');
+  await fill(other.music, await files());
   t.same(...(await shows(api, 'Boats, Я, Quay')));
 });
 

@@ -1,18 +1,18 @@
-// Places in books survive the update from 0.9, and pass in both directions while a 0.9 computer stays in the house.
+// Places in books survive the update from 0.10, and pass in both directions while a 0.10 computer stays in the house.
 import t from 'tap';
 import type { DeviceJson, QueueJson, WholeQueueJson } from '../../../lib/api/playback.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { mpvMissing, PlaybackProgram, QUEUE_PATH } from '../../fixtures/houses/playback-program.ts';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 
 /** Every eighth file belongs to the same album. */
 const isInBook = (_: unknown, i: number): boolean => i % 8 === 0;
 const songSeconds = Array.from({ length: 17 }, (_, i) => (isInBook(_, i) ? 100 : 0.1));
 
-t.test(`a book passes between ${NINTH} and this version`, { skip: mpvMissing || releasedMissing() }, async (t) => {
-  const shared = { network: networkOf(t), songSeconds, genre: 'Audiobook', program: releasedProgram(NINTH) };
+t.test(`a book passes between ${TENTH} and this version`, { skip: mpvMissing || releasedMissing() }, async (t) => {
+  const shared = { network: networkOf(t), songSeconds, genre: 'Audiobook', program: releasedProgram(TENTH) };
   const [old, outdated] = await Promise.all([
     PlaybackProgram.start(t, { ...shared, name: 'old', isSpeaker: true }),
     PlaybackProgram.start(t, { ...shared, name: 'updated' }),

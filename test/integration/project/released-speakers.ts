@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap';
 import type { WholeQueueJson } from '../../../lib/api/playback.ts';
 import { PlaybackProgram, mpvMissing, type MpvObserver, QUEUE_PATH } from '../../fixtures/houses/playback-program.ts';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -17,7 +17,7 @@ async function startBoth(t: Test, speakerOn: 'old' | 'current') {
     PlaybackProgram.start(t, {
       ...shared,
       name: 'old',
-      program: releasedProgram(NINTH),
+      program: releasedProgram(TENTH),
       isSpeaker: speakerOn === 'old',
     }),
     PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: speakerOn === 'current' }),
@@ -53,7 +53,7 @@ async function playOut(
     await computer.queueWhen('the next song is shown', ({ song, playing }) => playing && song?.id === next);
 }
 
-t.test(`a ${NINTH} speaker follows queues of the current version`, { skip }, async (t) => {
+t.test(`a ${TENTH} speaker follows queues of the current version`, { skip }, async (t) => {
   const { old, current, songs, speaker } = await startBoth(t, 'old');
   const long = Array.from({ length: 5_000 }, (_, i) => songs[i % songs.length]);
   await current.update({ songs: long, index: 3_000, playing: true, devices: [speaker] });
@@ -91,7 +91,7 @@ t.test(`a ${NINTH} speaker follows queues of the current version`, { skip }, asy
   );
 });
 
-t.test(`a current speaker follows a queue that is made and edited on ${NINTH}`, { skip }, async (t) => {
+t.test(`a current speaker follows a queue that is made and edited on ${TENTH}`, { skip }, async (t) => {
   const { old, current, songs, speaker } = await startBoth(t, 'current');
   const [a, b, c, d, e] = songs;
   const mpv = await current.observeMpv();

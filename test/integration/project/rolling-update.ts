@@ -1,9 +1,9 @@
-// A house of 0.9 is updated one computer at a time, while a song plays and people keep using every computer.
+// A house of 0.10 is updated one computer at a time, while a song plays and people keep using every computer.
 import t from 'tap';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
@@ -36,18 +36,20 @@ class Player {
     return this.#reader!.cancel();
   }
 
-  async play(bytes: number): Promise<void> {
+  /** @returns false if the response ended first */
+  async play(bytes: number): Promise<boolean> {
     const end = this.#position + bytes;
     while (this.#position < end) {
       const { value } = await this.#reader!.read();
-      if (!value) return;
+      if (!value) return false;
       this.chunks.push(value);
       this.#position += value.length;
     }
+    return true;
   }
 }
 
-t.test('a house of 0.9 is updated one computer at a time', { skip: releasedMissing() }, async (t) => {
+t.test('a house of 0.10 is updated one computer at a time', { skip: releasedMissing() }, async (t) => {
   const start = async (name: Name, program: string, { music, data }: Home) => {
     // Without a cache, a song of another computer always comes over the network.
     const options = [
@@ -68,7 +70,7 @@ t.test('a house of 0.9 is updated one computer at a time', { skip: releasedMissi
     const titles = Array.from({ length: ROUNDS }, (_, round) => titleOf(name, round));
     await fill(folders.music, Object.fromEntries(titles.map((title) => [`${title}.wav`, songOf(title)])));
     if (name !== 'porch') await fill(folders.music, { 'Long.wav': LONG_SONG });
-    return start(name, releasedProgram(NINTH), folders);
+    return start(name, releasedProgram(TENTH), folders);
   };
   let [attic, hall, porch] = await Promise.all([install('attic'), install('hall'), install('porch')]);
   type Running = typeof attic;
@@ -117,19 +119,26 @@ t.test('a house of 0.9 is updated one computer at a time', { skip: releasedMissi
   }
 
   await useComputers('before the updates', attic, hall, porch);
+  const { peer, members } = await porch.api.get('status');
+  t.hasStrict(
+    [peer, ...members],
+    NAMES.map(() => ({ version: TENTH })),
+    'the house runs the release',
+  );
+
   const player = new Player();
   await player.connect(audioUrl(porch, 'Long'));
   await player.play(PART_BYTES / 2);
 
   // One request to the porch outlasts the updates of both computers that have the song.
   await attic.stop();
-  await player.play(PART_BYTES);
+  t.ok(await player.play(PART_BYTES), 'the song plays on from the hall, which is not updated');
   await useComputers('while the attic is off', hall, porch);
   attic = await start('attic', PROGRAM, attic);
   await useComputers('after the first update', attic, hall, porch);
 
   await hall.stop();
-  await player.play(PART_BYTES);
+  t.ok(await player.play(PART_BYTES), 'and from the updated attic');
   await useComputers('while the hall is off', attic, porch);
   hall = await start('hall', PROGRAM, hall);
   await useComputers('after the second update', attic, hall, porch);
@@ -137,7 +146,7 @@ t.test('a house of 0.9 is updated one computer at a time', { skip: releasedMissi
   await player.disconnect();
   await porch.stop();
   await player.connect(audioUrl(hall, 'Long'));
-  await player.play(PART_BYTES / 2);
+  t.ok(await player.play(PART_BYTES / 2), 'and through the updated hall');
   await useComputers('while the porch is off', attic, hall);
   porch = await start('porch', PROGRAM, porch);
   await useComputers('after the last update', attic, hall, porch);

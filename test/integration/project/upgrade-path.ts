@@ -1,4 +1,4 @@
-// Upgrades a house through every release, a computer at a time, while people keep using it. Only 0.9 meets this version.
+// Upgrades a house through every release, a computer at a time, while people keep using it. Only 0.10 meets this version.
 import { execFile } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -42,6 +42,8 @@ const TITLES = [
   'Rudder',
   'Sail',
   'Tiller',
+  'Undertow',
+  'Voyage',
 ];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;

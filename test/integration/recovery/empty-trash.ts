@@ -8,7 +8,7 @@ import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, type Home, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
@@ -91,10 +91,10 @@ t.test("a visitor's computer empties only its own trash, and says so", async (t)
   t.equal(...(await eventually(() => copiesIn(nas), 1)));
 });
 
-t.test('release 0.9 keeps the rest of the trash', { skip: releasedMissing() }, async (t) => {
+t.test('release 0.10 keeps the rest of the trash', { skip: releasedMissing() }, async (t) => {
   const nas = await home(t);
   const args = [nas.music, '--data', nas.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const old = new Listener((await startProgram(t, releasedProgram(NINTH), args)).http, nas);
+  const old = new Listener((await startProgram(t, releasedProgram(TENTH), args)).http, nas);
   const { laptop, checkAlbumRestores } = await laptopWithTrash(t);
   await eventually(() => trashOf(old), ['Diary', 'Heron', 'Punt']);
   await settled(old, laptop);

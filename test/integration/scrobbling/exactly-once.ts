@@ -1,4 +1,4 @@
-// Three computers, one of them on release 0.9, and a sender that is killed.
+// Three computers, one of them on release 0.10, and a sender that is killed.
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
@@ -8,7 +8,7 @@ import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
-import { NINTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { GROUP, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -30,7 +30,7 @@ t.test('every play arrives once, through outages, limits and a kill', { skip: re
   const peer = await settledPeer(t, hall);
   const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const start = () => startProgram(t, PROGRAM, [desk.music, '--data', desk.data, ...network]);
-  const old = await startProgram(t, releasedProgram(NINTH), [attic.music, '--data', attic.data, ...network]);
+  const old = await startProgram(t, releasedProgram(TENTH), [attic.music, '--data', attic.data, ...network]);
   const sender = await start();
   await eventually(async () => (await songsOf(peer)).length, SONGS);
   const scrobble = (input: string, ...args: string[]) =>

@@ -1,4 +1,4 @@
-// Queues that hold a station: beside songs, over hours, without their device, and on a computer of 0.9.
+// Queues that hold a station: beside songs, over hours, without their device, and on a computer of 0.10.
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
@@ -10,7 +10,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -49,13 +49,13 @@ t.test('a station plays for as long as it exists and its device is there', async
 });
 
 t.test(
-  'a station follows a song on mpv, beside a computer of 0.9',
+  'a station follows a song on mpv, beside a computer of 0.10',
   { skip: mpvMissing || releasedMissing() },
   async (t) => {
     const shared = { network: networkOf(t), songSeconds: [2, 60] };
     const [current, old] = await Promise.all([
       PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: true }),
-      PlaybackProgram.start(t, { ...shared, name: 'old', program: releasedProgram(NINTH) }),
+      PlaybackProgram.start(t, { ...shared, name: 'old', program: releasedProgram(TENTH) }),
     ]);
     const [[short, long], speaker] = await Promise.all([current.songs(), current.speaker()]);
     const { port, routes, paths, sockets } = await stationServer(t);
@@ -75,9 +75,9 @@ t.test(
     const status = () => current.get<{ problem: string | null }>(`/api/stations/${id}/now`);
     await eventually('it plays', async () => (await status()).problem === null && sockets.size === 1);
     await current.queueWhen('it was not skipped', ({ song, playing }) => playing && song?.title === 'FM');
-    await old.queueWhen('0.9 shows it', ({ song, playing }) => playing && song?.title === 'FM');
+    await old.queueWhen('0.10 shows it', ({ song, playing }) => playing && song?.title === 'FM');
     await old.update({ index: 2 });
-    await current.queueWhen('0.9 can skip it', ({ song }) => song?.id === long);
+    await current.queueWhen('0.10 can skip it', ({ song }) => song?.id === long);
     await eventually('the station is let go', () => sockets.size === 0);
   },
 );

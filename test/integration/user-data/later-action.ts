@@ -1,11 +1,11 @@
-// The later action wins beside a real computer of 0.9, and after a person's data has moved.
+// The later action wins beside a real computer of 0.10, and after a person's data has moved.
 import t from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { NINTH, releasedMissing } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 
 const MUSIC = { '1.flac': song(1) };
@@ -28,7 +28,7 @@ const marksOn = async (api: Listener): Promise<typeof LIKED> => ({
   hidden: (await api.get('hidden?profile=Anna')).songs.length === 1,
 });
 
-t.test('marks converge beside a computer of 0.9', { skip: releasedMissing() }, async (t) => {
+t.test('marks converge beside a computer of 0.10', { skip: releasedMissing() }, async (t) => {
   const show = async (marks: typeof LIKED, ...computers: { api: Listener }[]): Promise<void> => {
     for (const { api } of computers) t.strictSame(...(await eventually(() => marksOn(api), marks)));
   };
@@ -41,7 +41,7 @@ t.test('marks converge beside a computer of 0.9', { skip: releasedMissing() }, a
   await busy.peer.stop();
   quiet = await computer(t, 'quiet', quiet);
   await mark(quiet.api, DISLIKED);
-  const old = await releasedComputer(t, NINTH, MUSIC);
+  const old = await releasedComputer(t, TENTH, MUSIC);
   await show(DISLIKED, old);
 
   busy = await computer(t, 'busy', busy);

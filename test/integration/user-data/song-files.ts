@@ -8,7 +8,7 @@ import { quickly } from '../../fixtures/command.ts';
 import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { NINTH, releasedMissing } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const rules = { all: [{ field: 'files', op: 'moreThan', value: 1 }] };
@@ -94,12 +94,12 @@ t.test('a song’s files on two computers', async (t) => {
     await expectDuplicates(t, []);
   });
 
-  await t.test(`${NINTH} lists a duplicated song, and keeps the rule`, { skip: releasedMissing() }, async () => {
+  await t.test(`${TENTH} lists a duplicated song, and keeps the rule`, { skip: releasedMissing() }, async () => {
     await Promise.all([second.stop(), peer.stop()]);
     await copyFile(at('Tail'), at('Tail again'));
     // A start also compares all registers with the disk.
     const restarted = new Listener((await settledPeer(t, attic)).httpUrl, attic);
-    const old = await releasedComputer(t, NINTH, {});
+    const old = await releasedComputer(t, TENTH, {});
     t.equal((await old.api.album(STANDARD.album, 4)).length, 4);
     const namesOn = async (api: Listener): Promise<string[]> =>
       (await api.get('playlists')).map(({ name }: any) => name);

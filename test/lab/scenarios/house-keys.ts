@@ -1,10 +1,10 @@
-// A house gives its network a key, and takes it away again, machine by machine; one of them still runs release 0.9. What
+// A house gives its network a key, and takes it away again, machine by machine; one of them still runs release 0.10. What
 // people made is there before, all the time, and afterwards, and what they deleted is not.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
@@ -22,7 +22,7 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
   generate(lab.hosts, { each: 2, soundBytes: 2_000 });
   const start = (host: Host, program?: string): Promise<Peer> =>
     startPeer(host, { folders: [musicFolder(host)], args: NO_COPIES, ...(program !== undefined && { program }) });
-  const peers = (await Promise.all([start(attic), start(hall), start(cellar, releasedProgram(NINTH))])) as [
+  const peers = (await Promise.all([start(attic), start(hall), start(cellar, releasedProgram(TENTH))])) as [
     Peer,
     Peer,
     Peer,
@@ -80,7 +80,7 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
     await tellsOfMove(t, peers[1], { open: false });
   });
 
-  await t.test('the others follow, also the one of 0.9', async (t) => {
+  await t.test('the others follow, also the one of 0.10', async (t) => {
     // what is made outside meanwhile comes along with its machine
     await make(second, 'ana', 'Late');
     await first.post(`/api/playlists/${regretted.id}/delete`, {});

@@ -1,9 +1,9 @@
-// A house is updated machine by machine. One host runs release 0.9 and one today's: each finds, plays and copies what the
+// A house is updated machine by machine. One host runs release 0.10 and one today's: each finds, plays and copies what the
 // other has. Then the old machine is killed, and a second machine of today takes the gateway over. Updated and alone,
 // the old one still plays what it had copied.
 import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { NINTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { TENTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, type Original, sha256 } from '../music.ts';
@@ -24,7 +24,7 @@ import { skip } from '../world.ts';
 const EACH = 3;
 
 const options = { skip: skip || programMissing() || releasedMissing() };
-t.test(`release ${NINTH} and the current version share one network`, options, async (t) => {
+t.test(`release ${TENTH} and the current version share one network`, options, async (t) => {
   const lab = await Lab.create({ name: 'versions', hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, hall, porch] = lab.hosts as [Host, Host, Host];
@@ -37,7 +37,7 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
     () => status(today),
     ({ election }) => election === 'coordinating',
   );
-  const old = await start(attic, { program: releasedProgram(NINTH) });
+  const old = await start(attic, { program: releasedProgram(TENTH) });
 
   /** @returns songs that do not come from this peer as they are on the disk that they were put on */
   const wrongOn = async (peer: Peer, wanted: readonly Original[]): Promise<string[]> => {
@@ -54,7 +54,7 @@ t.test(`release ${NINTH} and the current version share one network`, options, as
   await agree([old, today], 2 * EACH);
   t.strictSame(
     (await status(today)).members.map(({ version }) => version),
-    [NINTH],
+    [TENTH],
     'status names the release',
   );
   t.same([...(await wrongOn(old, originals)), ...(await wrongOn(today, originals))], [], 'each plays all songs');

@@ -27,7 +27,7 @@ t.test('a missing or invalid version is never passed on, and counts as outdated'
   t.ok(isOutdated('0'));
 });
 
-t.test('releases before 0.9 are outdated', async (t) => {
-  const older = ['0.1', '0.1/0.2', '0.3', '0.4.0', '0.8.12'];
-  t.strictSame([...older, '0.9.0', '0.9.0-rc.1', '0.10.0', '0.30', '1.0.3'].filter(isOutdated), older);
+t.test('releases before 0.10 are outdated', async (t) => {
+  const older = ['0.1', '0.1/0.2', '0.3', '0.4.0', '0.9.12'];
+  t.strictSame([...older, '0.10.0', '0.10.0-rc.1', '0.11.0', '0.30', '1.0.3'].filter(isOutdated), older);
 });

@@ -35,7 +35,7 @@ export const recovery = {
   allowDevice: 'Allow this device',
   obstacles: {
     offline: (computer) => `${computer} is offline. Switch it on and try again.`,
-    'old-release': (computer) => `${computer} runs an older version of spotify-peer. Update it and try again.`,
+    'old-release': (computer) => `This upload is too old to undo. Delete its files on ${computer}.`,
     'folder-missing': (computer) => `The music folder on ${computer} is gone or unplugged. Connect it and try again.`,
     'read-only': (computer) => `The music folder on ${computer} is read-only. Allow changes to it and try again.`,
     'disk-full': (computer) => `The disk on ${computer} is full. Free up some space and try again.`,

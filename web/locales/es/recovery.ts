@@ -35,7 +35,7 @@ export const recovery: Texts['recovery'] = {
   obstacles: {
     offline: (computer) => `${computer} está sin conexión. Enciéndelo y vuelve a intentarlo.`,
     'old-release': (computer) =>
-      `${computer} tiene una versión antigua de spotify-peer. Actualízalo y vuelve a intentarlo.`,
+      `Esta subida es demasiado antigua para deshacerla. Elimina sus archivos en ${computer}.`,
     'folder-missing': (computer) =>
       `La carpeta de música de ${computer} ya no existe o está desconectada. Conéctala y vuelve a intentarlo.`,
     'read-only': (computer) =>

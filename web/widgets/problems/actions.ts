@@ -59,7 +59,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
   'check-disk': () => settings(words.checkDisk, 'copies'),
   'check-copies': () => settings(words.openSettings, 'copies'),
   'turn-on-copies': () => settings(words.turnOnCopies, 'safety'),
-  'turn-on-check': ({ reason }) => (reason === 'off' ? settings(words.turnOnCheck, 'damaged') : advice(words.update)),
+  'turn-on-check': () => settings(words.turnOnCheck, 'damaged'),
   'make-space': ({ computer }) => settings(words.makeSpace(computer.name), 'copies'),
   'check-network': () => settings(thisComputer.checkNetwork, 'logins'),
   'cancel-leaving': () => page(access.whatToDo, THIS_COMPUTER),

@@ -1,4 +1,4 @@
-// Importing again, and ratings that wait for their songs, in a house where release 0.9 was or still is.
+// Importing again, and ratings that wait for their songs, after an import by 0.9 and beside a computer of 0.10.
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 // The replicated form of a song's audio analysis: 32 numbers that storage/sound/ computes, for finding similar songs.
-// The computer that analysed a song owns the register `holding/sound/<song>`. Older releases skip this key, and drop it
-// with the rest of `holding/`, because the numbers can be computed again.
+// The computer that analysed a song owns the register `holding/sound/<song>`. It isn't user data, because the numbers
+// can be computed again.
 import { isId, type SongId } from '../ids.ts';
 import type { Value } from '../protocol/operation.ts';
 import * as codec from '../records/codecs.ts';

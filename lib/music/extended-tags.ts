@@ -60,7 +60,7 @@ export interface ExtendedTags extends SpokenTags {
   readonly discTitle: string;
   /** 'Deluxe Edition', '2011 Remaster'. */
   readonly albumVersion: string;
-  /** 'Instrumental', 'Radio Edit'. The title includes it too, so that older releases and music apps show it. */
+  /** 'Instrumental', 'Radio Edit'. The title includes it too, so that music apps show it. */
   readonly trackVersion: string;
   /** 'YYYY[-MM[-DD]]' of this edition. Also empty when it would only repeat `Tags.year`. */
   readonly releaseDate: string;

@@ -1,7 +1,7 @@
 // The measured loudness of a song (EBU R128), as computers tell each other. It includes a histogram, because an album's
 // loudness ignores the passages that are quiet for the album, and so can't be computed from one number for each song.
 //
-// `holding/loudness/<id>` -> [version, 40 bytes]. Older releases skip this key, as they do `holding/sound/`.
+// `holding/loudness/<id>` -> [version, 40 bytes].
 //
 // The id is the SongId, or for a cue track a hash that includes its times.
 //

@@ -1,4 +1,4 @@
-// A queue holds an internet radio station in place of a song. Older releases take it for a song that they don't have.
+// A queue holds an internet radio station in place of a song.
 import type { SongJson } from '../api/songs.ts';
 
 /** "ICY" and three zero bytes. It identifies a station even after it has been removed. */

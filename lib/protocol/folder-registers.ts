@@ -1,5 +1,5 @@
 // The registers in which a computer announces the names below its shown music folders, and the files of its libraries.
-// They are below `holding/`, so they aren't user data, and release 0.9 passes them on without reading them.
+// They are below `holding/`, so they aren't user data.
 //
 // Each directory has its own registers, in as many pieces as its files need. Its id in the key is a keyed hash, from
 // which nobody can guess its name, because the keys of cleared registers stay.

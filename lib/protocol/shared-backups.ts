@@ -1,5 +1,5 @@
 // The register in which a computer names the backups that contain one of its music folders. It is below `holding/`,
-// which older releases pass on and don't log.
+// so it isn't user data.
 import * as codec from '../records/codecs.ts';
 import { defineValue } from '../records/values.ts';
 

@@ -1,5 +1,5 @@
 // The registers in which a computer lists the files that it has announced, but can't read at the moment. They are below
-// `holding/`, where older versions pass them on without reading them.
+// `holding/`, so they aren't user data.
 //
 // Each file is listed as a short "mark". The marks are divided into "groups" by their songs' ids, with one register for
 // each group.

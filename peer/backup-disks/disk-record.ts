@@ -1,5 +1,5 @@
 // What a computer knows about a backup disk, and the register in which it tells the house. The register is below
-// `holding/`, which older releases pass on and don't log.
+// `holding/`, so it isn't user data.
 import { basename } from 'node:path';
 import { DISK_STATES, type DiskJson, USER_DATA_STATES } from '../../lib/api/backup-disks.ts';
 import { isId } from '../../lib/ids.ts';

@@ -1,4 +1,4 @@
-// Reads places in the cue tracks of a book as places in its file. Release 0.9 stores them under the tracks' ids, and
+// Reads places in the cue tracks of a book as places in its file. Release 0.9 stored them under the tracks' ids, and
 // music apps and a phone's downloads go on reporting them. This version stores a place under the file's id.
 import type { SongId } from '../../lib/ids.ts';
 import { progressIn } from '../../lib/playback/book-progress.ts';

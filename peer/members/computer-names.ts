@@ -1,7 +1,7 @@
 // The names of computers that have songs. A name is normally learned by meeting the computer, but one that is known
 // only through others has to be nameable too, in order to forget or restore it.
 //
-// The register is below `holding/`, where older versions don't take it for user data.
+// The register is below `holding/`, so it isn't user data.
 import { NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Trouble } from '../../lib/log.ts';
 import * as codec from '../../lib/records/codecs.ts';

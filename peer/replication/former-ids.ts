@@ -2,7 +2,7 @@
 // these keep a password working after its network has given way to another.
 //
 // Each computer publishes its own as `holding/former/<NetworkId>`, because a music app may reach any computer through
-// the gateway. The key is under `holding/` so that older versions don't mistake it for user data.
+// the gateway. The key is under `holding/`, so it isn't user data.
 import { isId, type NetworkId } from '../../lib/ids.ts';
 import { FORMER_NETWORK_IDS_MAX } from '../../lib/limits.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';

@@ -1,7 +1,7 @@
 // Hidden songs and artists never play for a person. Other hidden music plays only when chosen (library/unwanted.ts).
 //
-// Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 hidden computers and playlists. All share one
-// register, so these releases still guard them, and move them to another network, as they do hidden songs.
+// Hidden albums, genres, computers and playlists share one register with the songs, and are guarded and moved to
+// another network as those are.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';

@@ -1,6 +1,6 @@
 // The house's shared data for looking up lyrics and covers online: the switch that turns lookups on, the ids of found
 // covers, and rejections, which say that a found cover or lyrics are wrong. Rejections name nobody. Their keys are
-// random, because the logs of older releases show unknown keys to everyone.
+// random.
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import { defineKey, textPart } from '../../lib/records/keys.ts';

@@ -1,5 +1,5 @@
 // The wishlist rows and artists that a person has marked as not wanted. Putting one back deletes all its known marks.
-// Keys are random, because the log of release 0.3 shows unknown keys to everyone, and a hash of a name can be guessed.
+// Keys are random, because a hash of a name can be guessed.
 import { randomHalfId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import { defineKey, halfIdPart } from '../../lib/records/keys.ts';

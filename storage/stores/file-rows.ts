@@ -48,7 +48,7 @@ function decodeSidecars(paths: readonly unknown[]): SidecarPaths {
   return sidecars;
 }
 
-/** A song has no problem, so its row keeps the notes on its pictures in that field. Earlier releases ignore them. */
+/** A song has no problem, so its row keeps the notes on its pictures in that field. */
 const encodePictureNotes = ({ guestStamp, refusedPictures = [] }: PictureNotes): unknown =>
   guestStamp === undefined && refusedPictures.length === 0
     ? null

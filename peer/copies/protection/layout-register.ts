@@ -1,4 +1,4 @@
-// The register in which a computer says which disks it uses. It is below `holding/`, which older releases don't log.
+// The register in which a computer says which disks it uses. It is below `holding/`, so it isn't user data.
 //
 // Disk ids and addresses are stored as 8 characters of their hashes. The register is written once the library has
 // songs, and renewed daily.

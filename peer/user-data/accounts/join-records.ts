@@ -1,5 +1,5 @@
 // A join record lets an owner add a computer with their password, which the OPAQUE protocol (RFC 9807) checks without
-// sending it. Like an invitation, the record uses a prefix that older releases keep out of the log, backups and other
+// sending it. Like an invitation, the record uses a prefix that is kept out of the log, backups and other
 // networks. Each record has its own OPAQUE server setup, so that computers that write records while they are apart
 // can't invalidate each other's.
 import { deriveFrom, type Network } from '../../../lib/crypto/network-key.ts';

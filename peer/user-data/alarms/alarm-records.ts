@@ -1,5 +1,4 @@
-// The keys, the value and the backup line of an alarm. A key has only a random id, because release 0.3 shows unknown
-// keys in its log.
+// The keys, the value and the backup line of an alarm. A key has only a random id, and names nobody.
 import { ALARM_MUSIC, ALARM_TIME } from '../../../lib/api/alarms.ts';
 import type { DeviceId } from '../../../lib/ids.ts';
 import { ALARM_FADE_SECONDS_MAX } from '../../../lib/limits.ts';

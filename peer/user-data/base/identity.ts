@@ -1,6 +1,6 @@
 // A person's fingerprint is a hash of the operation that created their profile. It travels with their data, and a
 // namesake has another. Anyone can edit a backup or restore someone else's, so fingerprints that came from one are
-// stored apart, where release 0.4 can't take them for proof either. All releases leave `privacy/` out of the log.
+// stored apart, and prove nothing. The log leaves `privacy/` out.
 import { contentId } from '../../../lib/ids.ts';
 import { anyTextPart, defineKey, oneOfPart } from '../../../lib/records/keys.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';

@@ -1,4 +1,4 @@
-// The registers of a playlist that follows a file. Its songs are ordinary items, so older releases show them. No value
+// The registers of a playlist that follows a file. Its songs are ordinary items. No value
 // holds a path: each computer recognises its own files by their hashes.
 //
 // The choice says whether following is on, and a source is the file as one computer last read it. They are separate

@@ -1,5 +1,5 @@
 // A playlist's placement in each person's library: pinned, in a folder, or hidden. Last write wins.
-// The key has only a hash of the playlist's id, because the log of release 0.3 shows unknown keys to everyone.
+// The key has only a hash of the playlist's id.
 import { OTHERS_PLAYLISTS } from '../../../lib/api/playlists.ts';
 import { contentId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';

@@ -1,5 +1,5 @@
 // The registers that hold a queue's list. Their keys are reused, so years of listening add no keys and no tombstones.
-// They are stored under `session/`, where releases before 0.3 know them to be listening data.
+// They are stored under `session/`, because they are listening data.
 //
 // Their keys continue that of the queue with `songs/<page>`, `edits/<page>` or `source`.
 import { QUEUE_SOURCE_HREF } from '../../../lib/api/playback.ts';

@@ -28,9 +28,9 @@ export interface Sounding {
   readonly repeat: Repeat;
   /** When someone last pressed a button. Corrections of the position and edits of the list leave it as it is. */
   readonly pressed: Lamport;
-  /** Whether these devices store the position every minute. An older computer that rewrites the queue drops this. */
+  /** Whether these devices store the position every minute. */
   readonly isRenewed?: boolean;
-  /** The speed that the listener chose for a book, which an older computer drops too. See `speedOf`. */
+  /** The speed that the listener chose for a book. See `speedOf`. */
   readonly speed?: number;
   /** The other people to whose devices the queue was sent. */
   readonly lentTo?: readonly Profile[] | undefined;

@@ -173,7 +173,7 @@ const TIMER = codec.tuple({
   /** The time on the shared clock for `at`, and the entry for `song`. */
   end: codec.unchecked,
   changed: codec.withDefault(codec.count, 0),
-  /** Releases up to 0.9 drop this, and stop at the end of the file. */
+  /** Missing in records of releases up to 0.9. */
   inChapterMs: codec.lenient(codec.count),
 });
 

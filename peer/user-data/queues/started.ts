@@ -1,5 +1,5 @@
 // The playlists, albums, artists, mixes and stations that a person has started. Only paths are stored, so the current
-// names and privacy always apply. The keys are below `session`, where release 0.3 keeps them out of its log.
+// names and privacy always apply. The keys are below `session`, so they stay out of the log.
 //
 // `session/<profile>/started/<path of the page>`: the path has a varying number of parts.
 import * as codec from '../../../lib/records/codecs.ts';

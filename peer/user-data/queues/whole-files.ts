@@ -1,4 +1,4 @@
-// Puts a book's file into a queue in place of its cue tracks, which release 0.9, music apps, playlists and a phone's
+// Puts a book's file into a queue in place of its cue tracks, which stored queues, music apps, playlists and a phone's
 // downloads name. The file plays as it is, whereas its tracks would have to be decoded.
 import type { EntryId, EntryList } from '../../../lib/music/queue-edits.ts';
 import { type CueChapter, positionInFile } from '../../../storage/library/spoken/cue-chapters.ts';

@@ -40,6 +40,20 @@ t.test("songs that are added at the same time don't hide a mass deletion from a 
   );
 });
 
+const calm = (action: string): Step => ({ action, taste: 1, isHurried: false });
+
+t.test("a missing backup folder on the cache's drive makes no song safe that has lost its original", async (t) => {
+  // With the music on a NAS, the backup is separate from that, although it shares the cache's drive.
+  const story = [
+    { action: 'setUpWithNas', taste: 2, isHurried: false },
+    ...['addComputer', 'addAlbum', 'waitForSpares', 'loseComputer'].map(calm),
+    ...['addBackupFolder', 'passMonth', 'unplugBackupDisk'].map(calm),
+  ];
+  const outcome = await play(story, { isScripted: true });
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  t.match(storyText(outcome), /is added on (\w+)\.[^]* \1 breaks down[^]* on its own disk/);
+});
+
 /** A step that takes this disk if it can. */
 function stepWith(action: string, disk = 'RED'): Step {
   const disks = ['BLUE', 'GREEN', 'RED'].map((name) => ({ disk: name }));
@@ -99,10 +113,7 @@ for (const [claim, actions] of [
   ],
 ] as const) {
   t.test(claim, async (t) => {
-    const outcome = await play(
-      actions.map((action) => ({ action, taste: 1, isHurried: false })),
-      { isScripted: true },
-    );
+    const outcome = await play(actions.map(calm), { isScripted: true });
     t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
     t.equal(outcome.told.length, actions.length);
   });

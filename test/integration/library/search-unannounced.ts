@@ -1,6 +1,7 @@
 // A song that a scan has read, but not announced yet, is found by clients that only ask once.
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { hex } from '../../../lib/ids.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
@@ -41,6 +42,15 @@ async function holdAnnouncements(t: Test, { peer }: Computer) {
   return () => eventually(async () => found.some(([{ tags }]) => tags.title === TITLE), true);
 }
 
+/** Scans only that song, to the end. */
+async function scanUnannounced(t: Test, attic: Computer): Promise<void> {
+  const untilRead = await holdAnnouncements(t, attic);
+  await fill(attic.music, { 'new.flac': flac({ seconds: 2, tags: { title: TITLE } }) });
+  await attic.peer.core.folders.rescan();
+  await untilRead();
+  await eventually(async () => (await attic.api.get('status')).catalog.scanning, false);
+}
+
 for (const [client, isElsewhere] of [
   ['search', false],
   ['play', true],
@@ -65,11 +75,18 @@ for (const [client, isElsewhere] of [
     const attic = await computer(t, 'attic');
     const asked = isElsewhere ? await computer(t, 'hall') : attic;
 
-    const untilRead = await holdAnnouncements(t, attic);
-    await fill(attic.music, { 'new.flac': flac({ seconds: 2, tags: { title: TITLE } }) });
-    await attic.peer.core.folders.rescan();
-    await untilRead();
-    await eventually(async () => (await attic.api.get('status')).catalog.scanning, false);
+    await scanUnannounced(t, attic);
     t.ok(await CLIENTS[client](asked));
   });
 }
+
+t.test('the scanning computer names the song, so that the other one can wait for it to arrive', async (t) => {
+  const attic = await computer(t, 'attic');
+  const hall = await computer(t, 'hall');
+  await scanUnannounced(t, attic);
+
+  const { members } = await hall.peer.core.session();
+  const named = await members.ask(attic.peer.core.id, 'scan-first', ['harbour lights', 'file']);
+  const [{ id }] = (await attic.api.get('songs')).songs;
+  t.strictSame((named as Uint8Array[]).map(hex), [id]);
+});

@@ -16,7 +16,7 @@ const STATIC_CHECKS = [
   [TSC, '-p', '.'],
   [TSC, '-p', 'web'],
   [TSC, '-p', 'scripts'],
-  ['scripts/layers.mjs'],
+  ['scripts/layers.ts'],
 ];
 
 const args = process.argv.slice(2);

@@ -40,8 +40,8 @@ jobs:
       - run: npm run build
       - name: Build each download with official Node
         run: |
-          targets=$(node -p 'require("./scripts/package/targets.mjs").TARGETS.map((one) => one.name).join(" ")')
-          version=$(node -p 'require("./scripts/package/targets.mjs").NODE_VERSION')
+          targets=$(node -p 'require("./scripts/package/targets.ts").TARGETS.map((one) => one.name).join(" ")')
+          version=$(node -p 'require("./scripts/package/targets.ts").NODE_VERSION')
           cd "$RUNNER_TEMP"
           curl -fsSLO "https://nodejs.org/dist/v$version/SHASUMS256.txt"
           for target in $targets; do
@@ -51,7 +51,7 @@ jobs:
             curl -fsSLO "https://nodejs.org/dist/v$version/$file"
             grep " $file\$" SHASUMS256.txt | sha256sum --check
             if [ "$target" = windows-x64 ]; then unzip -q "$file"; else tar -xf "$file"; fi
-            (cd "$GITHUB_WORKSPACE" && node scripts/package.mjs --runtime "$RUNNER_TEMP/$name" "$target")
+            (cd "$GITHUB_WORKSPACE" && node scripts/package.ts --runtime "$RUNNER_TEMP/$name" "$target")
           done
       - name: Pack it for npm
         run: |

@@ -2,12 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import t from 'tap';
 import { cut, FORMATS } from '../../../peer/streaming/ffmpeg/formats.ts';
+import { FFMPEG_PARTS as parts } from '../../../scripts/package/ffmpeg-parts.ts';
 import { DEMUXERS } from '../../../storage/sound/decode-by-ffmpeg.ts';
 
-const { FFMPEG_PARTS: parts } = await import(pathToFileURL('scripts/package/ffmpeg-parts.mjs').href);
 const allFilters = spawnSync('ffmpeg', ['-filters'], { encoding: 'utf8' }).stdout;
 
 const sources = ['peer', 'storage']
@@ -21,7 +20,7 @@ const code = [...sources, ...copied].join('\n');
 
 const valuesOf = (option: string) =>
   [...code.matchAll(new RegExp(`'${option}', '([\\w,]+)'`, 'g'))].flatMap(([, value]) => value!.split(','));
-const unlisted = (used: string[], listed: string[]) =>
+const unlisted = (used: string[], listed: readonly string[]) =>
   used.filter((name) => !listed.includes(name) && !listed.includes(`pcm_${name}`));
 
 t.test('the code uses only the listed formats, encoders and protocols', async (t) => {
@@ -31,7 +30,7 @@ t.test('the code uses only the listed formats, encoders and protocols', async (t
     ['-c:a', formats.map(({ encoder }) => encoder), [...parts.encoder, 'copy']],
     ['-format_whitelist', DEMUXERS.split(','), parts.demuxer],
     ['-protocol_whitelist', [], parts.protocol],
-  ]) {
+  ] as const) {
     t.not(valuesOf(option).length, 0, `${option} is found`);
     t.strictSame(unlisted([...valuesOf(option), ...more], listed), [], option);
   }

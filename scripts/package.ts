@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { archive, writeChecksums } from './package/archive.mjs';
-import { buildDeb } from './package/deb.mjs';
-import { addFfmpeg } from './package/ffmpeg.mjs';
-import { assemble } from './package/folder.mjs';
-import { buildSetup } from './package/setup.mjs';
-import { TARGETS } from './package/targets.mjs';
-import { requireTool, Unavailable } from './package/tools.mjs';
+import { archive, writeChecksums } from './package/archive.ts';
+import { buildDeb } from './package/deb.ts';
+import { addFfmpeg } from './package/ffmpeg.ts';
+import { assemble } from './package/folder.ts';
+import { buildSetup } from './package/setup.ts';
+import { type Target, TARGETS } from './package/targets.ts';
+import { requireTool, Unavailable } from './package/tools.ts';
 
 const USAGE = `Usage: npm run package -- [OPTION...] [TARGET...]
   TARGET         ${TARGETS.map(({ name }) => name).join(', ')} (default: all)
@@ -21,7 +21,7 @@ const EXIT_USAGE = 2;
 /** A tool or a download is missing. The checks in test/package skip themselves on this code. */
 const EXIT_UNAVAILABLE = 3;
 
-function readArguments() {
+function readArguments(): { targets: Target[]; out: string; runtime: string | undefined; isFast: boolean } {
   try {
     const { values, positionals } = parseArgs({
       allowPositionals: true,
@@ -39,7 +39,7 @@ function readArguments() {
     if (values.runtime !== undefined && targets.length > 1) throw new Error('--runtime needs exactly one target');
     return { targets, out: resolve(values.out ?? 'dist'), runtime: values.runtime, isFast: values.fast === true };
   } catch (error) {
-    console.error(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);
+    console.error(`${(error as Error).message}\n\n${USAGE}`);
     return process.exit(EXIT_USAGE);
   }
 }
@@ -49,7 +49,7 @@ const { targets, out, runtime, isFast } = readArguments();
 process.umask(0o022);
 mkdirSync(out, { recursive: true });
 
-const skipped = [];
+const skipped: string[] = [];
 for (const target of targets) {
   console.log(`Building ${target.name}`);
   const scratch = mkdtempSync(join(tmpdir(), 'spotify-peer-package-'));
@@ -65,7 +65,7 @@ for (const target of targets) {
     }
     console.log(`  ${archive(target, folder, { out, isFast })}`);
     if (target.debianArch !== undefined)
-      console.log(`  ${await buildDeb(target.debianArch, folder, { scratch, out, isFast })}`);
+      console.log(`  ${buildDeb(target.debianArch, folder, { scratch, out, isFast })}`);
   } catch (error) {
     if (!(error instanceof Unavailable)) throw error;
     console.error(`Can't build ${target.name}: ${error.message}`);

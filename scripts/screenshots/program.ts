@@ -8,11 +8,12 @@ export const PROGRAM = fileURLToPath(new URL('../../build/program/spotify-peer.j
 
 /**
  * Starts a command that serves the web app, and waits until the command prints its address.
- * @param {string[]} args
- * @param {{ env: NodeJS.ProcessEnv, addressPattern: RegExp }} options the pattern's first group is the address
- * @returns {Promise<{ address: string, stop: () => Promise<void> }>}
+ * @param options the pattern's first group is the address
  */
-export function startProgram(args, { env, addressPattern }) {
+export function startProgram(
+  args: string[],
+  { env, addressPattern }: { env: NodeJS.ProcessEnv; addressPattern: RegExp },
+): Promise<{ address: string; stop: () => Promise<void> }> {
   const child = spawn(process.execPath, [PROGRAM, ...args], {
     // Keeps the program away from this computer's system bus.
     env: { ...env, SPOTIFY_PEER_ALLOW_SLEEP: '1' },

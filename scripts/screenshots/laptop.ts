@@ -4,10 +4,9 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DEMO_SONGS } from '../../bin/demo/albums.ts';
 import { writeMusic } from '../../bin/demo/write-music.ts';
-import { captureAround, openPage, savePicture, sideBySide } from './pictures.mjs';
-import { PROGRAM, startProgram } from './program.mjs';
-
-/** @import { Browser } from 'playwright-core' */
+import { captureAround, openPage, savePicture, sideBySide } from './pictures.ts';
+import { PROGRAM, startProgram } from './program.ts';
+import type { Browser } from 'playwright-core';
 
 const HOME = '/home/anna';
 const DISK = '/media/Elements';
@@ -18,13 +17,12 @@ const SETTLED_MS = 3_000;
 const VIEWPORT = { width: 1280, height: 720 };
 const PLAYLISTS = { 'Road trip': 'Slack Water', 'Sunday morning': 'Please Hold' };
 
-/** @param {string} folder */
-function mountEmptyDisk(folder) {
+function mountEmptyDisk(folder: string): void {
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=250g', 'disk', folder]);
 }
 
 /** Gives the script's namespaces a host name, a home folder and a disk. The real computer sees none of them. */
-function becomeLaptop() {
+function becomeLaptop(): void {
   execFileSync('hostname', ['laptop']);
   mountEmptyDisk('/media');
   // The real home folders stay where they are, because the project or Node.js may be inside one.
@@ -41,7 +39,7 @@ function becomeLaptop() {
 }
 
 /** Covers the home folder with that of a new computer, whose Music folder is empty. */
-function useNewHome() {
+function useNewHome(): void {
   mountEmptyDisk(HOME);
   mkdirSync(join(HOME, 'Music'));
 }
@@ -49,17 +47,12 @@ function useNewHome() {
 /** The address is the link that logs in on this computer, which `start` also prints in a terminal. */
 const startLaptop = () => startProgram(['start', '--json'], { env: ENV, addressPattern: /"login":"([^"]+)"/ });
 
-/** @param {string[]} args */
-function run(...args) {
+function run(...args: string[]): void {
   execFileSync(process.execPath, [PROGRAM, ...args], { env: ENV, stdio: 'pipe' });
 }
 
-/**
- * Takes the picture of the first page, and then fills the backup disk.
- * @param {Browser} browser
- * @param {string} folder
- */
-async function takeSetupAndBackUp(browser, folder) {
+/** Takes the picture of the first page, and then fills the backup disk. */
+async function takeSetupAndBackUp(browser: Browser, folder: string): Promise<void> {
   useNewHome();
   await writeMusic(join(HOME, 'Music'), DEMO_SONGS);
   const { address, stop } = await startLaptop();
@@ -84,12 +77,8 @@ async function takeSetupAndBackUp(browser, folder) {
   }
 }
 
-/**
- * Shows the card and its dialog side by side, because the open dialog covers the card.
- * @param {Browser} browser
- * @param {string} folder
- */
-async function takeRestore(browser, folder) {
+/** Shows the card and its dialog side by side, because the open dialog covers the card. */
+async function takeRestore(browser: Browser, folder: string): Promise<void> {
   useNewHome();
   const { address, stop } = await startLaptop();
   try {
@@ -107,7 +96,7 @@ async function takeRestore(browser, folder) {
     await page.waitForTimeout(SETTLED_MS);
     const question = await captureAround(page, [dialog]);
 
-    const background = await page.evaluate('getComputedStyle(document.documentElement).backgroundColor');
+    const background = await page.evaluate<string>('getComputedStyle(document.documentElement).backgroundColor');
     await savePicture(await sideBySide({ left: offer, right: question, background }), join(folder, 'restore.webp'));
     await page.close();
   } finally {
@@ -115,12 +104,7 @@ async function takeRestore(browser, folder) {
   }
 }
 
-/**
- * @param {Browser} browser
- * @param {string} folder
- * @returns {Promise<void>}
- */
-export async function takeLaptopPictures(browser, folder) {
+export async function takeLaptopPictures(browser: Browser, folder: string): Promise<void> {
   becomeLaptop();
   await takeSetupAndBackUp(browser, folder);
   await takeRestore(browser, folder);

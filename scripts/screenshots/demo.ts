@@ -1,10 +1,14 @@
 // Pictures of the demo's house: the House page, Home, and the playing song on a phone.
 import { join } from 'node:path';
-import { openPage, savePicture } from './pictures.mjs';
-import { startProgram } from './program.mjs';
+import { openPage, savePicture } from './pictures.ts';
+import { startProgram } from './program.ts';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 
-/** @import { Browser, BrowserContextOptions, Page } from 'playwright-core' */
-/** @typedef {{ address: string, file: string }} Shot the demo's web app, and where the picture goes */
+/** The demo's web app, and where the picture goes. */
+interface Shot {
+  readonly address: string;
+  readonly file: string;
+}
 
 /** The song that is playing in the screenshots. */
 const SONG = 'Please Hold';
@@ -17,13 +21,15 @@ const SONGS_TRIED = 12;
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
 const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
 
-/**
- * Opens Home as one of the demo's people, and plays a song there.
- * @param {Browser} browser
- * @param {{ address: string, person?: string, song?: string } & BrowserContextOptions} options
- * @returns {Promise<Page>}
- */
-async function playingPage(browser, { person = 'Inés', song = SONG, ...options }) {
+/** Opens Home as one of the demo's people, and plays a song there. */
+async function playingPage(
+  browser: Browser,
+  {
+    person = 'Inés',
+    song = SONG,
+    ...options
+  }: { address: string; person?: string; song?: string } & BrowserContextOptions,
+): Promise<Page> {
   const page = await openPage(browser, { person, ...options });
   await page
     .getByRole('button', { name: new RegExp(`^Play.*${song}`) })
@@ -32,14 +38,10 @@ async function playingPage(browser, { person = 'Inés', song = SONG, ...options 
   return page;
 }
 
-/**
- * Captures the House page while people are listening on two computers.
- * @param {Browser} browser
- * @param {Shot} shot
- */
-async function takeHouse(browser, { address, file }) {
+/** Captures the House page while people are listening on two computers. */
+async function takeHouse(browser: Browser, { address, file }: Shot): Promise<void> {
   const response = await fetch(`${address}/api/machines`);
-  const { machines } = /** @type {{ machines: [{ url: string }, { url: string }] }} */ (await response.json());
+  const { machines } = (await response.json()) as { machines: [{ url: string }, { url: string }] };
   // This window ends above the page's next heading.
   const ines = await playingPage(browser, {
     viewport: { width: 1280, height: 760 },
@@ -63,11 +65,7 @@ async function takeHouse(browser, { address, file }) {
   await Promise.all([tomas.close(), ines.close()]);
 }
 
-/**
- * @param {Browser} browser
- * @param {Shot} shot
- */
-async function takeHome(browser, { address, file }) {
+async function takeHome(browser: Browser, { address, file }: Shot): Promise<void> {
   const page = await playingPage(browser, { ...DESKTOP, address });
   await page.mouse.move(0, 0);
   await page.evaluate('scrollTo(0, 0)');
@@ -76,11 +74,7 @@ async function takeHome(browser, { address, file }) {
   await page.close();
 }
 
-/**
- * @param {Browser} browser
- * @param {Shot} shot
- */
-async function takePhone(browser, { address, file }) {
+async function takePhone(browser: Browser, { address, file }: Shot): Promise<void> {
   const page = await playingPage(browser, { ...PHONE, address });
   await page.getByRole('link', { name: 'Open Now playing' }).click();
   // The pointer would highlight the button that is now below it.
@@ -90,12 +84,7 @@ async function takePhone(browser, { address, file }) {
   await page.close();
 }
 
-/**
- * @param {Browser} browser
- * @param {string} folder
- * @returns {Promise<void>}
- */
-export async function takeDemoPictures(browser, folder) {
+export async function takeDemoPictures(browser: Browser, folder: string): Promise<void> {
   const { address, stop } = await startProgram(['demo'], { env: process.env, addressPattern: /^ +web app: +(\S+)/ });
   try {
     // The house comes first, while there are still songs to transfer.

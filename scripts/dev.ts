@@ -10,13 +10,16 @@ const DEFAULTS = ['--data', 'build/dev-data', '--network', 'dev'];
 /** Editors and git change several files in a row. */
 const SETTLE_MS = 200;
 
-/** @type {{ stop(): Promise<unknown> } | undefined} */
-let peer;
+interface RunningPeer {
+  stop(): Promise<unknown>;
+}
+
+let peer: RunningPeer | undefined;
 let isQueued = false;
 let isStopping = false;
 let work = Promise.resolve();
 
-function startPeer() {
+function startPeer(): RunningPeer {
   const child = spawn(process.execPath, [PROGRAM, 'start', ...DEFAULTS, ...process.argv.slice(2)], {
     stdio: 'inherit',
   });
@@ -32,7 +35,7 @@ function startPeer() {
   };
 }
 
-async function rebuild() {
+async function rebuild(): Promise<void> {
   await sleep(SETTLE_MS);
   isQueued = false;
   if (isStopping) return;
@@ -42,7 +45,7 @@ async function rebuild() {
   if (!isStopping) peer = startPeer();
 }
 
-function queueRebuild() {
+function queueRebuild(): void {
   if (isQueued) return;
   isQueued = true;
   work = work.then(rebuild);

@@ -3,27 +3,18 @@ import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } fro
 import { basename, dirname, join, relative } from 'node:path';
 import { EXTERNAL } from '../external.mjs';
 import { licenceText, SEPARATOR } from '../notices.mjs';
-import { download, readJson, Unavailable } from './tools.mjs';
+import { download, readJson, Unavailable } from './tools.ts';
+import type { Target } from './targets.ts';
 
-/** @import { Target } from './targets.mjs' */
-
-/**
- * Looks a package up as Node does, but no higher than `root`.
- * @param {string} name
- * @param {{ from: string, root: string }} folders
- * @returns {string | undefined}
- */
-function findPackage(name, { from, root }) {
+/** Looks a package up as Node does, but no higher than `root`. */
+function findPackage(name: string, { from, root }: { from: string; root: string }): string | undefined {
   const folder = join(from, 'node_modules', name);
   if (existsSync(folder)) return folder;
   return from === root ? undefined : findPackage(name, { from: dirname(from), root });
 }
 
-/**
- * @param {string} root
- * @returns {string[]} the folders of the external packages and of everything they depend on
- */
-function neededPackages(root) {
+/** @returns the folders of the external packages and of everything they depend on */
+function neededPackages(root: string): string[] {
   const needed = new Set(EXTERNAL.flatMap((name) => findPackage(name, { from: root, root }) ?? []));
   for (const from of needed) {
     const { dependencies, optionalDependencies } = readJson(join(from, 'package.json'));
@@ -35,12 +26,8 @@ function neededPackages(root) {
   return [...needed].sort();
 }
 
-/**
- * classic-level contains its C++ sources and a library for every system.
- * @param {string} folder
- * @param {Target} target
- */
-function trimDatabaseLibrary(folder, { os, cpu }) {
+/** classic-level contains its C++ sources and a library for every system. */
+function trimDatabaseLibrary(folder: string, { os, cpu }: Target): void {
   for (const name of ['leveldb/leveldb-1.20/LICENSE', 'snappy/snappy/COPYING'])
     cpSync(join(folder, 'deps', name), join(folder, `LICENSE-${name.split('/')[0]}`));
   rmSync(join(folder, 'deps'), { recursive: true });
@@ -50,19 +37,14 @@ function trimDatabaseLibrary(folder, { os, cpu }) {
   }
 }
 
-/** @param {string} folder */
-function notice(folder) {
+function notice(folder: string): string {
   const manifest = readJson(join(folder, 'package.json'));
   const { name, version, license, repository } = manifest;
   const text = licenceText(folder, manifest) || `See the README in node_modules/${name}.`;
   return `${name} ${version} (${license})\nSource: ${repository?.url ?? repository ?? 'npm'}\n\n${text}\n`;
 }
 
-/**
- * @param {Target} target
- * @param {{ folder: string, scratch: string }} paths
- */
-export function addModules(target, { folder, scratch }) {
+export function addModules(target: Target, { folder, scratch }: { folder: string; scratch: string }): void {
   const root = join(scratch, 'npm');
   mkdirSync(root);
   for (const name of ['package.json', 'package-lock.json']) cpSync(name, join(root, name));
@@ -81,7 +63,7 @@ export function addModules(target, { folder, scratch }) {
   const packages = neededPackages(root);
   for (const source of packages) {
     // Nested packages are copied on their own if they are needed.
-    const filter = (/** @type {string} */ path) => basename(path) !== 'node_modules' && !path.endsWith('.musl.node');
+    const filter = (path: string) => basename(path) !== 'node_modules' && !path.endsWith('.musl.node');
     cpSync(source, join(folder, relative(root, source)), { recursive: true, filter });
   }
   writeFileSync(join(folder, 'licenses/npm-packages.txt'), packages.map(notice).join(SEPARATOR));

@@ -14,7 +14,7 @@ const FEATURE = /^peer\/features\/[^/]+(?=\/)/;
 const options = await extractDepcruiseOptions('./.dependency-cruiser.cjs');
 const tsConfig = extractTsConfig('tsconfig.json');
 // Parsing every file takes longer than all other static checks together, so the result is kept until one changes.
-const cache = /** @type {const} */ ({ folder: 'build/layers-cache', strategy: 'content' });
+const cache = { folder: 'build/layers-cache', strategy: 'content' } as const;
 const { output } = await cruise([...SOURCE, 'test', 'bench'], { ...options, cache }, undefined, { tsConfig });
 if (typeof output === 'string') throw new Error('dependency-cruiser returned a report instead of data');
 
@@ -24,33 +24,25 @@ const problems = output.summary.violations.map(({ rule, from, to, cycle }) =>
     : `${from} must not import ${to} (${rule.name})`,
 );
 
-/**
- * @param {string} source
- * @param {string} imported
- * @returns {[from: string, to: string]}
- */
-function foldersOf(source, imported) {
+function foldersOf(source: string, imported: string): [from: string, to: string] {
   const from = FEATURE.exec(source)?.[0];
   const to = FEATURE.exec(imported)?.[0];
   return from && to && from !== to ? [from, to] : [dirname(source), dirname(imported)];
 }
 
-/** @type {Map<string, Map<string, string>>} For each folder, the folders that it imports, with one example each. */
-const folderImports = new Map();
+/** For each folder, the folders that it imports, with one example each. */
+const folderImports = new Map<string, Map<string, string>>();
 for (const { source, dependencies } of output.modules) {
   for (const { resolved } of dependencies) {
     const [from, to] = foldersOf(source, resolved);
     if (from === to || !ACYCLIC.test(source) || !ACYCLIC.test(resolved)) continue;
-    folderImports.set(from, (folderImports.get(from) ?? new Map()).set(to, `${source} imports ${resolved}`));
+    folderImports.getOrInsertComputed(from, () => new Map()).set(to, `${source} imports ${resolved}`);
   }
 }
 
-const visited = new Set();
-/**
- * @param {string} folder
- * @param {readonly { from: string, example: string }[]} path the imports that led to `folder`
- */
-function findFolderCycles(folder, path) {
+const visited = new Set<string>();
+/** @param path the imports that led to `folder` */
+function findFolderCycles(folder: string, path: readonly { from: string; example: string }[]): void {
   const start = path.findIndex(({ from }) => from === folder);
   if (start >= 0) problems.push(['folder cycle:', ...path.slice(start).map(({ example }) => example)].join('\n  '));
   if (visited.has(folder)) return;

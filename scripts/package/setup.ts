@@ -2,12 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import sharp from 'sharp';
-import { FILES, manifest, run } from './tools.mjs';
+import { FILES, manifest, run } from './tools.ts';
 
 const ICON_PIXELS = 192;
 
 /** The web app's icon, as an icon file that holds one PNG picture. Windows needs that to have 32 bits. */
-async function icon() {
+async function icon(): Promise<Buffer> {
   const picture = await sharp(`web/public/icon-${ICON_PIXELS}.png`).ensureAlpha().png({ palette: false }).toBuffer();
   const header = Buffer.alloc(22);
   header.set([0, 0, 1, 0, 1, 0, ICON_PIXELS, ICON_PIXELS, 0, 0, 1, 0, 32, 0]);
@@ -16,12 +16,8 @@ async function icon() {
   return Buffer.concat([header, picture]);
 }
 
-/**
- * @param {string} folder
- * @param {{ scratch: string, out: string }} paths
- * @returns {Promise<string>} the path of the setup file
- */
-export async function buildSetup(folder, { scratch, out }) {
+/** @returns the path of the setup file */
+export async function buildSetup(folder: string, { scratch, out }: { scratch: string; out: string }): Promise<string> {
   const values = {
     VERSION: manifest.version,
     FOLDER: folder,

@@ -1,8 +1,7 @@
 // Opens pages of the web app, and saves pictures of them.
 import { writeFile } from 'node:fs/promises';
 import sharp from 'sharp';
-
-/** @import { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core' */
+import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 
 /** The app uses the system's font, and this one resembles those of phones and desktops. */
 export const FONT = 'Inter';
@@ -11,12 +10,10 @@ const BYTES_MAX = 120_000;
 /** The space around the elements in a cropped picture, in CSS pixels. */
 const MARGIN = 24;
 
-/**
- * @param {Browser} browser
- * @param {{ address: string, person?: string } & BrowserContextOptions} options
- * @returns {Promise<Page>}
- */
-export async function openPage(browser, { address, person, ...device }) {
+export async function openPage(
+  browser: Browser,
+  { address, person, ...device }: { address: string; person?: string } & BrowserContextOptions,
+): Promise<Page> {
   const context = await browser.newContext({ locale: 'en', colorScheme: 'light', deviceScaleFactor: 1.5, ...device });
   context.setDefaultTimeout(TIMEOUT_MS);
   if (person !== undefined) await context.addInitScript(`localStorage.setItem('profile', ${JSON.stringify(person)})`);
@@ -26,15 +23,11 @@ export async function openPage(browser, { address, person, ...device }) {
   return page;
 }
 
-/**
- * Captures the part of a page that contains the elements.
- * @param {Page} page
- * @param {Locator[]} elements
- * @returns {Promise<Buffer>}
- */
-export async function captureAround(page, elements) {
-  /** @type {Record<'left' | 'top' | 'right' | 'bottom', number>[]} */
-  const boxes = await Promise.all(elements.map((one) => one.evaluate((node) => node.getBoundingClientRect().toJSON())));
+/** Captures the part of a page that contains the elements. */
+export async function captureAround(page: Page, elements: Locator[]): Promise<Buffer> {
+  const boxes: Record<'left' | 'top' | 'right' | 'bottom', number>[] = await Promise.all(
+    elements.map((one) => one.evaluate((node) => node.getBoundingClientRect().toJSON())),
+  );
   const x = Math.min(...boxes.map(({ left }) => left)) - MARGIN;
   const y = Math.min(...boxes.map(({ top }) => top)) - MARGIN;
   const width = Math.max(...boxes.map(({ right }) => right)) + MARGIN - x;
@@ -42,11 +35,16 @@ export async function captureAround(page, elements) {
   return page.screenshot({ clip: { x, y, width, height } });
 }
 
-/**
- * @param {{ left: Buffer, right: Buffer, background: string }} parts the background fills in around the shorter picture
- * @returns {Promise<Buffer>}
- */
-export async function sideBySide({ left, right, background }) {
+/** @param parts the background fills in around the shorter picture */
+export async function sideBySide({
+  left,
+  right,
+  background,
+}: {
+  left: Buffer;
+  right: Buffer;
+  background: string;
+}): Promise<Buffer> {
   const leftSize = await sharp(left).metadata();
   const rightSize = await sharp(right).metadata();
   const width = leftSize.width + rightSize.width;
@@ -60,12 +58,7 @@ export async function sideBySide({ left, right, background }) {
     .toBuffer();
 }
 
-/**
- * @param {Buffer} screenshot
- * @param {string} file
- * @returns {Promise<void>}
- */
-export async function savePicture(screenshot, file) {
+export async function savePicture(screenshot: Buffer, file: string): Promise<void> {
   const picture = await sharp(screenshot).webp({ quality: 80, effort: 6 }).toBuffer();
   if (picture.length > BYTES_MAX) throw new Error(`${file} has ${picture.length} bytes, and may have ${BYTES_MAX}`);
   await writeFile(file, picture);

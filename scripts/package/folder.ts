@@ -1,21 +1,16 @@
 // Assembles the folder that every kind of download contains: the program, Node, npm packages, launchers and licences.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { addModules } from './modules.mjs';
-import { addCondaRuntime, addReleaseRuntime } from './runtime.mjs';
-import { FILES, manifest, Unavailable } from './tools.mjs';
-
-/** @import { Target } from './targets.mjs' */
+import { addModules } from './modules.ts';
+import { addCondaRuntime, addReleaseRuntime } from './runtime.ts';
+import { FILES, manifest, Unavailable } from './tools.ts';
+import type { Target } from './targets.ts';
 
 const COMMON_LICENCES = '/usr/share/common-licenses';
 /** libvips, mpg123 and GCC's libraries refer to these licences without including their text. */
 const REFERENCED_LICENCES = ['GPL-3', 'LGPL-2.1', 'LGPL-3', 'MPL-2.0'];
 
-/**
- * @param {import('./targets.mjs').Target} target
- * @param {string} folder
- */
-function addProgram({ olderNode }, folder) {
+function addProgram({ olderNode }: Target, folder: string): void {
   for (const path of ['build/program', 'build/web']) cpSync(path, join(folder, path), { recursive: true });
   const { name, version, license } = manifest;
   const engines = olderNode === undefined ? manifest.engines : { node: `>=${olderNode}` };
@@ -23,8 +18,7 @@ function addProgram({ olderNode }, folder) {
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(shipped, undefined, 2)}\n`);
 }
 
-/** @param {string} folder */
-function addLicences(folder) {
+function addLicences(folder: string): void {
   cpSync('LICENSE', join(folder, 'LICENSE'));
   cpSync('build/program/LICENSES.txt', join(folder, 'licenses/program.txt'));
   cpSync('build/web/LICENSES.txt', join(folder, 'licenses/web-app.txt'));
@@ -35,11 +29,7 @@ function addLicences(folder) {
   }
 }
 
-/**
- * @param {Target} target
- * @param {string} folder
- */
-function addLaunchers({ os }, folder) {
+function addLaunchers({ os }: Target, folder: string): void {
   const source = join(FILES, os === 'win32' ? 'windows' : 'unix');
   for (const name of readdirSync(source)) {
     const text = readFileSync(join(source, name), 'utf8').replace(/\r?\n/g, os === 'win32' ? '\r\n' : '\n');
@@ -52,12 +42,11 @@ function addLaunchers({ os }, folder) {
   }
 }
 
-/**
- * @param {Target} target
- * @param {{ scratch: string, runtime: string | undefined }} options
- * @returns {string} the folder, which is inside `scratch`
- */
-export function assemble(target, { scratch, runtime }) {
+/** @returns the folder, which is inside `scratch` */
+export function assemble(
+  target: Target,
+  { scratch, runtime }: { scratch: string; runtime: string | undefined },
+): string {
   const folder = join(scratch, `${manifest.name}-${manifest.version}-${target.name}`);
   mkdirSync(folder);
   if (runtime === undefined) addCondaRuntime(target, { folder, scratch });

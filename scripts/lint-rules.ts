@@ -6,15 +6,20 @@ import { join } from 'node:path';
 const PARTIAL_ASSERTION =
   /^(match|matchStrict|has|hasStrict|notMatch|notMatchStrict|notHas|notHasStrict|resolveMatch|throws|rejects)$/;
 
-/** @typedef {{type: string, [key: string]: any}} Node */
-/** @typedef {{filename: string, sourceCode: {text: string}, report(problem: {node: Node, message: string}): void}} Context */
+interface Node {
+  readonly type: string;
+  // oxlint-disable-next-line no-explicit-any -- each type of node has fields of its own
+  readonly [field: string]: any;
+}
 
-/**
- * The empty array literals that become part of a pattern's value.
- * @param {Node | null | undefined} node
- * @returns {Node[]}
- */
-function emptyArrays(node) {
+interface Context {
+  readonly filename: string;
+  readonly sourceCode: { readonly text: string };
+  report(problem: { node: Node; message: string }): void;
+}
+
+/** The empty array literals that become part of a pattern's value. */
+function emptyArrays(node: Node | null | undefined): Node[] {
   switch (node?.type) {
     case 'ArrayExpression':
       return node.elements.length === 0 ? [node] : node.elements.flatMap(emptyArrays);
@@ -33,10 +38,8 @@ function emptyArrays(node) {
 }
 
 const noEmptyArrayPattern = {
-  /** @param {Context} context */
-  create: (context) => ({
-    /** @param {Node} call */
-    CallExpression({ callee, arguments: [, pattern] }) {
+  create: (context: Context) => ({
+    CallExpression({ callee, arguments: [, pattern] }: Node) {
       if (callee.type !== 'MemberExpression' || !PARTIAL_ASSERTION.test(callee.property.name)) return;
       for (const node of emptyArrays(pattern))
         context.report({
@@ -49,10 +52,8 @@ const noEmptyArrayPattern = {
 
 /** Playwright evaluates a string anew on each poll, and the app's CSP refuses that from the second poll on. */
 const noWaitForString = {
-  /** @param {Context} context */
-  create: (context) => ({
-    /** @param {Node} call */
-    CallExpression({ callee, arguments: [node] }) {
+  create: (context: Context) => ({
+    CallExpression({ callee, arguments: [node] }: Node) {
       if (callee.type !== 'MemberExpression' || callee.property.name !== 'waitForFunction') return;
       if (node?.type === 'Literal' || node?.type === 'TemplateLiteral')
         context.report({ node, message: 'A string fails unless it is true at once. Use becomesTrue() instead.' });
@@ -64,17 +65,14 @@ const TIMER = /^set(Timeout|Interval)$/;
 
 /** A test's clock doesn't reach Node's own timers, and a shutdown doesn't know of them. */
 const noBareTimer = {
-  /** @param {Context} context */
-  create(context) {
+  create(context: Context) {
     const message = 'Add a task (lib/async/tasks.ts) for background work, or use the Clock for a single wait.';
     return {
-      /** @param {Node} call */
-      CallExpression({ callee }) {
+      CallExpression({ callee }: Node) {
         const name = callee.object?.name === 'globalThis' ? callee.property.name : callee.name;
         if (TIMER.test(name)) context.report({ node: callee, message });
       },
-      /** @param {Node} declaration */
-      ImportDeclaration({ source, specifiers }) {
+      ImportDeclaration({ source, specifiers }: Node) {
         if (!/^(node:)?timers(\/promises)?$/.test(source.value)) return;
         for (const node of specifiers) if (node.imported?.name !== 'setImmediate') context.report({ node, message });
       },
@@ -84,10 +82,8 @@ const noBareTimer = {
 
 /** Over plain HTTP, the web app keeps a page's path and query in the fragment. */
 const noLocationPath = {
-  /** @param {Context} context */
-  create: (context) => ({
-    /** @param {Node} node */
-    MemberExpression(node) {
+  create: (context: Context) => ({
+    MemberExpression(node: Node) {
       if (node.object.name === 'location' && ['pathname', 'search'].includes(node.property.name))
         context.report({ node, message: 'Use currentAddress() from web/storage/address.ts.' });
     },
@@ -97,32 +93,24 @@ const noLocationPath = {
 const LISTS_ENTRIES = /^(opendir|glob)(Sync)?$/;
 const READDIR = /^readdir(Sync)?$/;
 
-/**
- * The name that an identifier, a string or a member such as `fs.readdir` refers to.
- * @param {Node | undefined} node
- * @returns {string}
- */
-const nameOf = (node) => (node?.property ? nameOf(node.property) : String(node?.name ?? node?.value));
+/** The name that an identifier, a string or a member such as `fs.readdir` refers to. */
+const nameOf = (node: Node | undefined): string =>
+  node?.property ? nameOf(node.property) : String(node?.name ?? node?.value);
 
 /** On Windows, Node lists OneDrive's files and folders as links. A recursive listing also bypasses the gates. */
 const noTypedListing = {
-  /** @param {Context} context */
-  create(context) {
+  create(context: Context) {
     const message = "Use entriesOf() from storage/gate/entries.ts. Node's own listings call OneDrive's files links.";
     return {
-      /** @param {Node} node */
-      Property(node) {
+      Property(node: Node) {
         if (nameOf(node.key) === 'withFileTypes') context.report({ node, message });
       },
-      /** @param {Node} node */
-      ImportSpecifier(node) {
+      ImportSpecifier(node: Node) {
         if (LISTS_ENTRIES.test(nameOf(node.imported))) context.report({ node, message });
       },
-      /** @param {Node} node */
-      CallExpression(node) {
+      CallExpression(node: Node) {
         const name = nameOf(node.callee);
-        /** @type {Node[]} */
-        const options = node.arguments[1]?.properties ?? [];
+        const options: Node[] = node.arguments[1]?.properties ?? [];
         const isRecursive = READDIR.test(name) && options.some(({ key }) => nameOf(key) === 'recursive');
         if (isRecursive || LISTS_ENTRIES.test(name)) context.report({ node, message });
       },
@@ -140,26 +128,20 @@ const UNFORMATTED_FILES = new Set(
     .map((line) => join(ROOT, line)),
 );
 
-/**
- * Whether an array is written out element by element. One that spreads another list really has to be taken apart.
- * @param {Node | null | undefined} node
- * @returns {boolean}
- */
-function isWrittenOutArray(node) {
+/** Whether an array is written out element by element. One that spreads another list really has to be taken apart. */
+function isWrittenOutArray(node: Node | null | undefined): boolean {
   if (node?.type === 'TSAsExpression' || node?.type === 'TSSatisfiesExpression')
     return isWrittenOutArray(node.expression);
   if (node?.type !== 'ArrayExpression') return false;
-  return node.elements.every((/** @type {Node | null} */ element) => element?.type !== 'SpreadElement');
+  return node.elements.every((element: Node | null) => element?.type !== 'SpreadElement');
 }
 
 /** In `const [a, b] = [x, y]`, the reader has to count positions to learn which value belongs to which name. */
 const noPackedDeclarations = {
-  /** @param {Context} context */
-  create(context) {
+  create(context: Context) {
     if (UNFORMATTED_FILES.has(context.filename)) return {};
     return {
-      /** @param {Node} node */
-      VariableDeclarator(node) {
+      VariableDeclarator(node: Node) {
         if (node.id.type === 'ArrayPattern' && isWrittenOutArray(node.init))
           context.report({ node, message: 'Declare each variable on a line of its own.' });
       },
@@ -178,13 +160,10 @@ const BLANK_LINE = /\n[ \t\r]*\n/;
 
 /**
  * Divides statements at the blank lines between them.
- * @param {Node[]} statements
- * @param {string} text the source of the file
- * @returns {Node[][]}
+ * @param text the source of the file
  */
-function paragraphsOf(statements, text) {
-  /** @type {Node[][]} */
-  const paragraphs = [];
+function paragraphsOf(statements: Node[], text: string): Node[][] {
+  const paragraphs: Node[][] = [];
   for (const statement of statements) {
     const paragraph = paragraphs.at(-1);
     const previous = paragraph?.at(-1);
@@ -196,12 +175,10 @@ function paragraphsOf(statements, text) {
 
 /** Blank lines show a reader the steps of a function. */
 const noLongParagraph = {
-  /** @param {Context} context */
-  create(context) {
+  create(context: Context) {
     if (ORIGINAL_FILES.has(context.filename)) return {};
 
-    /** @param {Node[]} statements */
-    function check(statements) {
+    function check(statements: Node[]) {
       for (const { 0: node, length } of paragraphsOf(statements, context.sourceCode.text)) {
         const message = `${length} statements follow without a blank line. Separate the steps.`;
         if (node && length > STATEMENTS_IN_A_ROW_MAX) context.report({ node, message });
@@ -209,10 +186,8 @@ const noLongParagraph = {
     }
 
     return {
-      /** @param {Node} node */
-      BlockStatement: (node) => check(node.body),
-      /** @param {Node} node */
-      SwitchCase: (node) => check(node.consequent),
+      BlockStatement: (node: Node) => check(node.body),
+      SwitchCase: (node: Node) => check(node.consequent),
     };
   },
 };

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { FFMPEG_PARTS } from './ffmpeg-parts.mjs';
-import { download, FILES, requireTool, run, Unavailable } from './tools.mjs';
+import { FFMPEG_PARTS } from './ffmpeg-parts.ts';
+import { download, FILES, requireTool, run, Unavailable } from './tools.ts';
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 const SCRIPT = 'build-ffmpeg.sh';
@@ -13,10 +13,9 @@ const CACHE = resolve('node_modules/.cache/ffmpeg');
 
 /**
  * Uses this computer's Debian mirrors, without changing its apt configuration.
- * @param {string} scratch
- * @returns {string} a folder with everything that the build needs
+ * @returns a folder with everything that the build needs
  */
-function fetchSources(scratch) {
+function fetchSources(scratch: string): string {
   const format = `deb-src [signed-by=${KEYRING}] $(REPO_URI) $(RELEASE) main`;
   const mirrors = run('apt-get', ['indextargets', '--format', format, 'Origin: Debian']);
   if (!mirrors) throw new Unavailable('ffmpeg is built on Debian, after `apt-get update`. --fast leaves it out.');
@@ -38,11 +37,8 @@ function fetchSources(scratch) {
   return sources;
 }
 
-/**
- * @param {string} sources
- * @returns {string} a folder with the files to add to a download
- */
-function build(sources) {
+/** @returns a folder with the files to add to a download */
+function build(sources: string): string {
   const hash = createHash('sha256');
   for (const name of readdirSync(sources).sort()) hash.update(readFileSync(join(sources, name)));
   const result = join(CACHE, hash.digest('hex'));
@@ -57,12 +53,8 @@ function build(sources) {
   return result;
 }
 
-/**
- * @param {string} folder
- * @param {{ scratch: string, out: string }} paths
- * @returns {string} the path of the archive of sources
- */
-export function addFfmpeg(folder, { scratch, out }) {
+/** @returns the path of the archive of sources */
+export function addFfmpeg(folder: string, { scratch, out }: { scratch: string; out: string }): string {
   for (const tool of ['apt-get', 'dpkg-source', 'gcc', 'make', 'pkg-config', 'x86_64-w64-mingw32-gcc'])
     requireTool(tool);
   const sources = fetchSources(scratch);

@@ -2,15 +2,11 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { run } from './tools.mjs';
+import type { Target } from './targets.ts';
+import { run } from './tools.ts';
 
-/**
- * @param {import('./targets.mjs').Target} target
- * @param {string} folder
- * @param {{ out: string, isFast: boolean }} options
- * @returns {string} the path of the zip file or tarball
- */
-export function archive({ os }, folder, { out, isFast }) {
+/** @returns the path of the zip file or tarball */
+export function archive({ os }: Target, folder: string, { out, isFast }: { out: string; isFast: boolean }): string {
   const name = basename(folder);
   const file = join(out, `${name}.${os === 'win32' ? 'zip' : 'tar.gz'}`);
   const level = isFast ? '-1' : '-9';
@@ -26,11 +22,8 @@ export function archive({ os }, folder, { out, isFast }) {
   return file;
 }
 
-/**
- * @param {string} out
- * @returns {string} the path of a list in the format that `sha256sum --check` reads
- */
-export function writeChecksums(out) {
+/** @returns the path of a list in the format that `sha256sum --check` reads */
+export function writeChecksums(out: string): string {
   const downloads = readdirSync(out).filter((name) => /^spotify-peer.*\.(deb|exe|tar\.gz|zip)$/.test(name));
   const lines = downloads.sort().map((name) => {
     const bytes = readFileSync(join(out, name));

@@ -10,23 +10,22 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { GLIBC_MIN, MACOS_MIN, NODE_VERSION } from './targets.mjs';
-import { download, readJson, requireTool, Unavailable } from './tools.mjs';
+import { GLIBC_MIN, MACOS_MIN, NODE_VERSION, type Target } from './targets.ts';
+import { download, readJson, requireTool, Unavailable } from './tools.ts';
 
-/** @import { Target } from './targets.mjs' */
-/** @typedef {{ name: string, version: string, license: string, files: string[], extracted_package_dir: string }} CondaPackage */
+interface CondaPackage {
+  readonly name: string;
+  readonly version: string;
+  readonly license: string;
+  readonly files: readonly string[];
+  readonly extracted_package_dir: string;
+}
 
 const SHARED_LIBRARY = /^lib\/[^/]+\.(so\.\d[\d.]*|dylib)$/;
 
-/** @param {Target} target */
-const nodePath = ({ os }) => (os === 'win32' ? 'node.exe' : 'bin/node');
+const nodePath = ({ os }: Target): string => (os === 'win32' ? 'node.exe' : 'bin/node');
 
-/**
- * @param {Target} target
- * @param {string} prefix
- * @returns {CondaPackage[]}
- */
-function installNode(target, prefix) {
+function installNode(target: Target, prefix: string): CondaPackage[] {
   requireTool('micromamba');
   // conda-forge doesn't have every Node release for every target, so its newest build of this line is used.
   const [major] = (target.olderNode ?? NODE_VERSION).split('.');
@@ -45,12 +44,10 @@ function installNode(target, prefix) {
 /**
  * Finds a program's libraries, and theirs in turn. ELF and Mach-O files both name them in NUL-terminated strings,
  * so a search for the known names works for every target without its binary tools.
- * @param {string} program
- * @param {CondaPackage[]} packages
- * @returns {Map<string, CondaPackage>} the package of each file, including the program
+ * @returns the package of each file, including the program
  */
-function withLibraries(program, packages) {
-  const files = packages.flatMap((owner) => owner.files.map((path) => /** @type {const} */ ([path, owner])));
+function withLibraries(program: string, packages: CondaPackage[]): Map<string, CondaPackage> {
+  const files = packages.flatMap((owner) => owner.files.map((path) => [path, owner] as const));
   const libraries = files.filter(([path]) => SHARED_LIBRARY.test(path));
   const needed = new Map(files.filter(([path]) => path === program));
   // The loop also visits the entries that it adds.
@@ -61,11 +58,7 @@ function withLibraries(program, packages) {
   return needed;
 }
 
-/**
- * @param {Iterable<CondaPackage>} packages
- * @param {string} licences
- */
-function copyLicences(packages, licences) {
+function copyLicences(packages: Iterable<CondaPackage>, licences: string): void {
   const index = [];
   for (const { name, version, license, extracted_package_dir: source } of packages) {
     const folders = ['info/licenses', 'share/licenses'].map((path) => join(source, path)).filter(existsSync);
@@ -77,14 +70,9 @@ function copyLicences(packages, licences) {
   writeFileSync(join(licences, 'README.txt'), `${heading}\n\n${index.join('')}`);
 }
 
-/**
- * @param {Target} target
- * @param {{ folder: string, scratch: string }} paths
- */
-export function addCondaRuntime(target, { folder, scratch }) {
+export function addCondaRuntime(target: Target, { folder, scratch }: { folder: string; scratch: string }): void {
   const needed = withLibraries(nodePath(target), installNode(target, join(scratch, 'conda')));
-  /** @type {Map<string, string>} */
-  const copies = new Map();
+  const copies = new Map<string, string>();
   for (const [path, owner] of needed) {
     // Files come from the package cache, because installing writes the prefix into some of them. That would leak a
     // path of this computer and break macOS code signatures. They find each other through relative paths.
@@ -102,12 +90,8 @@ export function addCondaRuntime(target, { folder, scratch }) {
   copyLicences(new Set(needed.values()), join(folder, 'licenses/runtime'));
 }
 
-/**
- * Takes Node from an unpacked official release, where it is a single file.
- * @param {Target} target
- * @param {{ folder: string, release: string }} paths
- */
-export function addReleaseRuntime(target, { folder, release }) {
+/** Takes Node from an unpacked official release, where it is a single file. */
+export function addReleaseRuntime(target: Target, { folder, release }: { folder: string; release: string }): void {
   const missing = [nodePath(target), 'LICENSE'].find((path) => !existsSync(join(release, path)));
   if (missing !== undefined)
     throw new Unavailable(`${release} has no ${missing}. --runtime needs an unpacked Node release for this target.`);

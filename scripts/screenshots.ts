@@ -1,6 +1,6 @@
 // Takes the pictures of the web app that the README and the guide show.
 //
-//   npm run build && node scripts/screenshots.mjs [folder]       default folder: docs
+//   npm run build && node scripts/screenshots.ts [folder]       default folder: docs
 //
 // The program runs in namespaces of its own (Linux), where it meets no other computers.
 import { spawnSync } from 'node:child_process';
@@ -8,9 +8,9 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { findChromium } from '../test/fixtures/chromium.ts';
-import { takeDemoPictures } from './screenshots/demo.mjs';
-import { takeLaptopPictures } from './screenshots/laptop.mjs';
-import { FONT } from './screenshots/pictures.mjs';
+import { takeDemoPictures } from './screenshots/demo.ts';
+import { takeLaptopPictures } from './screenshots/laptop.ts';
+import { FONT } from './screenshots/pictures.ts';
 
 const NAMESPACES = ['--user', '--map-root-user', '--net', '--uts', '--mount', '--pid', '--mount-proc'];
 

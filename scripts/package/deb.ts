@@ -1,17 +1,13 @@
 // Builds a Debian package that installs the folder in /opt, with a command, a menu entry and a systemd template unit.
 import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { GLIBC_MIN } from './targets.mjs';
-import { FILES, manifest, run } from './tools.mjs';
+import { dirname, join } from 'node:path';
+import { templateUnit } from '../../bin/service/systemd-unit.ts';
+import { GLIBC_MIN } from './targets.ts';
+import { FILES, manifest, run } from './tools.ts';
 
 const MAINTAINER_SCRIPTS = ['postinst', 'prerm', 'postrm'];
 
-/**
- * @param {string} arch
- * @param {number} installedKiB
- */
-const control = (arch, installedKiB) => `Package: spotify-peer
+const control = (arch: string, installedKiB: number): string => `Package: spotify-peer
 Version: ${manifest.version}
 Architecture: ${arch}
 Maintainer: ${manifest.author}
@@ -27,22 +23,20 @@ Description: peer-to-peer music library for a home network
 `;
 
 /**
- * @param {string} arch
- * @param {string} folder is moved into the package
- * @param {{ scratch: string, out: string, isFast: boolean }} options
- * @returns {Promise<string>} the path of the package
+ * @param folder is moved into the package
+ * @returns the path of the package
  */
-export async function buildDeb(arch, folder, { scratch, out, isFast }) {
-  /** @type {{ templateUnit: () => string }} */
-  const { templateUnit } = await import(pathToFileURL(resolve('bin/service/systemd-unit.ts')).href);
+export function buildDeb(
+  arch: string,
+  folder: string,
+  { scratch, out, isFast }: { scratch: string; out: string; isFast: boolean },
+): string {
   const root = join(scratch, 'deb');
-  /** @param {string} path */
-  const place = (path) => {
+  const place = (path: string) => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     return join(root, path);
   };
-  /** @param {string} name */
-  const debianFile = (name) => readFileSync(join(FILES, 'debian', name));
+  const debianFile = (name: string) => readFileSync(join(FILES, 'debian', name));
 
   renameSync(folder, place('opt/spotify-peer'));
   symlinkSync('/opt/spotify-peer/spotify-peer', place('usr/bin/spotify-peer'));

@@ -1,20 +1,21 @@
 // The systems that downloads are built for.
 
-/**
- * @typedef {object} Target
- * @property {string} name as it appears in file names
- * @property {'linux' | 'win32' | 'darwin'} os
- * @property {'x64' | 'arm64'} cpu
- * @property {string} condaPlatform
- * @property {string} [olderNode] a major version that replaces `NODE_VERSION` in a test
- * @property {string} [debianArch] set if the target also gets a .deb
- */
+export interface Target {
+  /** As it appears in file names. */
+  readonly name: string;
+  readonly os: 'linux' | 'win32' | 'darwin';
+  readonly cpu: 'x64' | 'arm64';
+  readonly condaPlatform: string;
+  /** A major version that replaces `NODE_VERSION` in a test. */
+  readonly olderNode?: string;
+  /** Set if the target also gets a .deb. */
+  readonly debianArch?: string;
+}
 
 /** The official release that published downloads contain. */
 export const NODE_VERSION = '26.15.1';
 
-/** @type {readonly Target[]} */
-export const TARGETS = [
+export const TARGETS: readonly Target[] = [
   { name: 'linux-x64', os: 'linux', cpu: 'x64', condaPlatform: 'linux-64', debianArch: 'amd64' },
   {
     name: 'linux-arm64',

@@ -1,6 +1,6 @@
 // Measures a backup's CPU time beside a plain Node loop, and counts what a backup, a plug and a start read.
 // Needs Linux and strace. The backup goes to a folder in TMPDIR, which has to be on a real disk. The page cache is warm.
-//   node build/bench/backup-disk.js [SONGS]     default: 60
+//   node bench/backup-disk.ts [SONGS]     default: 60
 import { createHash, randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';

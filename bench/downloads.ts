@@ -1,6 +1,6 @@
 // Measures downloads in Chromium beside plain HTTP on a 100 Mbit/s link. It then measures how fast the app opens and
 // searches them offline, beside a phone with only 20 songs.
-//   node build/bench/downloads.js
+//   node bench/downloads.ts
 import '../test/lab/world.ts'; // first: it runs this file again in its own namespaces
 import { quantile } from './figures.ts';
 import { type OfflineStart, PhoneWithDownloads } from './phone-with-downloads.ts';

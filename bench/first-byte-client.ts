@@ -1,6 +1,6 @@
 // Times the first byte of the sound of songs at one peer, one after the other; prints JSON. Started by bench/first-byte.ts and
 // bench/exchange/exchange-first-byte.ts on the listener's host.
-//   node build/bench/first-byte-client.js URL [FIRST-BYTE] < ids
+//   node bench/first-byte-client.ts URL [FIRST-BYTE] < ids
 import { text } from 'node:stream/consumers';
 
 const [url, from = '0'] = process.argv.slice(2);

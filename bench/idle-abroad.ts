@@ -1,6 +1,6 @@
 // Measures what an idle laptop abroad sends and receives over WireGuard, linked to two and to three home computers.
 // Counts IP packets on the laptop's uplink, tunnel headers included.
-//   node build/bench/idle-abroad.js [seconds]
+//   node bench/idle-abroad.ts [seconds]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import { holdersAmong, startPrivatePeer } from '../test/lab/homes.ts';

@@ -1,5 +1,5 @@
 // What a resting house of three computers costs, beside three Syncthings that run at the same time on a LAN of their own.
-//   node build/bench/idle.js [--seconds 120]
+//   node bench/idle.ts [--seconds 120]
 import { installed, skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

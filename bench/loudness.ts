@@ -1,6 +1,6 @@
 // Compares measured loudness with Debian's loudgain on the same files: the gains, and the CPU time including all child
 // processes. Needs Linux.
-//   node build/bench/loudness.js [folder]
+//   node bench/loudness.ts [folder]
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { albumLoudnessOf, levelsOf, type Measurement, trackLoudnessOf } from '../lib/music/measured-loudness.ts';

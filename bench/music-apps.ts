@@ -1,6 +1,6 @@
 // Measures the CPU time that a music app's sync and browsing cost the server, beside Supysonic on the same files.
 // Neither server has any likes or plays. Needs Linux, and Debian's `supysonic` and `python3-waitress` for the comparison.
-//   node build/bench/music-apps.js
+//   node bench/music-apps.ts
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 // Measures network speakers on gmediarender and Rygel: the silence at a takeover, the gaps between songs, and what
 // discovery costs an idle computer. Needs the lab (see docs/internals/TESTING.md).
-//   node build/bench/network-speakers.js [takeover|borders|gaps|idle]
+//   node bench/network-speakers.ts [takeover|borders|gaps|idle]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,6 +1,6 @@
 // Measures a new installation with songs of real size: the first scan, the first copies, and the analysis that follows.
 // Needs the lab, `mpd`, ffmpeg, an otherwise idle computer, and 12 MB in TMPDIR for each song.
-//   node build/bench/own-library.js [scan|copies|analysis]... [--songs 100,1000] [--analysed 5,50]
+//   node bench/own-library.ts [scan|copies|analysis]... [--songs 100,1000] [--analysed 5,50]
 // The analysis has smaller libraries of its own, because measuring a song's loudness takes over a second.
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { mkdtempSync, rmSync } from 'node:fs';

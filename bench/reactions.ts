@@ -1,5 +1,5 @@
 // Measures how soon five computers react to events in a house. The lab's scenarios check the outcome of those events.
-//   node build/bench/reactions.js [rounds]
+//   node bench/reactions.ts [rounds]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

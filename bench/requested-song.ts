@@ -1,7 +1,7 @@
 // Measures how soon a song that somebody searches for plays during a first scan on a slow disk, and what that costs the
 // scan, beside release 0.8 and MPD. It fails if a target is missed.
 // Needs the lab, `bindfs`, `mpd`, ffmpeg, SPOTIFY_PEER_SHARED, an otherwise idle computer, and 1.3 GB in TMPDIR.
-//   node build/bench/requested-song.js
+//   node bench/requested-song.ts
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,6 @@
 // Measures a restart of a heavy listener's computer, until it is quiet: CPU time, and private memory at its peak and at
 // rest. It is compared with an empty peer, and with a loop that lists and stats the same files.
-//   node build/bench/restart.js [files]
+//   node bench/restart.ts [files]
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 // Benchmark of describing songs: its cost, and how well it finds songs that sound alike.
-//   node build/bench/sound.js
+//   node bench/sound.ts
 // The first part needs the clips with known genres in $SPOTIFY_PEER_SHARED/genres, the second ffmpeg.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

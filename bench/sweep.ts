@@ -1,7 +1,7 @@
 // Times every route of the API and every Subsonic call in a heavy listener's house, and prints the worst first.
 // The figures are the peer's CPU time on all threads, and the longest pause in answering.
 //
-//     node build/bench/sweep.js [SONGS...] [--only PATTERN] [--save FOLDER]     default: 2400 100000
+//     node bench/sweep.ts [SONGS...] [--only PATTERN] [--save FOLDER]     default: 2400 100000
 //
 // `--save` keeps each answer as a file, so that two builds can be compared with `diff -r`.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 // The web app with a large catalog, in a real browser: how long results take to show after each key, how much memory
 // the page takes once somebody has looked at everything, and whether it slows down when it stays open.
-//   node build/bench/web-app.js [typing|scroll]... [--songs N]     default: every part, with 107,000 songs
+//   node bench/web-app.ts [typing|scroll]... [--songs N]     default: every part, with 107,000 songs
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 // Measures what people feel: grids of covers, a playing page, waiting for a transcoding, and a house after ten years
 // of use. Prints each row of a Markdown table as soon as it is measured. Needs the lab, ffmpeg, Chromium and `taskset`.
-//   node build/bench/years.js [SECTION...] [--years 1,10] [--songs 20000] [--keep FOLDER]
+//   node bench/years.ts [SECTION...] [--years 1,10] [--songs 20000] [--keep FOLDER]
 // `--keep` leaves the generated houses and music in a folder, so that later runs of the same size can use them.
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { execFileSync } from 'node:child_process';

@@ -1,6 +1,6 @@
 // How long nobody does what one has to do: from the loss of the coordinator, or of who holds a role, until all that live agree on
 // others, in five network namespaces (test/lab).
-//   node build/bench/coordination/coordination.js [rounds]
+//   node bench/coordination/coordination.ts [rounds]
 //
 // Time counts from the signal, or from the command that cuts the cable, until an answer shows that all is well again, so it holds a
 // few milliseconds of asking. All data is on a tmpfs.

@@ -1,6 +1,6 @@
 // Measures how long http://spotify-peer.local:7700 takes to lead to another computer after the gateway is lost, as seen by a
 // host that only has Avahi.
-//   node build/bench/coordination/gateway-name.js [rounds]
+//   node bench/coordination/gateway-name.ts [rounds]
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import { avahiMissing, startAvahi } from '../../test/lab/avahi.ts';

@@ -1,5 +1,5 @@
 // The CPU time of copying albums to a second computer, beside Syncthing.
-//   node build/bench/copying/copying.js [--albums 5] [--runs 5]
+//   node bench/copying/copying.ts [--albums 5] [--runs 5]
 import { installed, skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';

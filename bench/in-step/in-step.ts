@@ -1,6 +1,6 @@
 // Web pages as devices of the house, as their listeners hear them: how far two of them are apart, how music moves from
 // one to the other, and how soon a press on one is heard on the other.
-//   node build/bench/in-step/in-step.js [MINUTES]
+//   node bench/in-step/in-step.ts [MINUTES]
 //
 // A silent sound card with a channel for each device is recorded. The songs are noise, so each moment tells its
 // place. Frames between the hosts take up to 10 ms, by chance. All hosts share one clock and one card, which real rooms

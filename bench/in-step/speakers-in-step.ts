@@ -1,5 +1,5 @@
 // Two machines with `start --speaker` play together: how far their sound is apart, as a listener hears it.
-//   node build/bench/in-step/speakers-in-step.js [MINUTES]
+//   node bench/in-step/speakers-in-step.ts [MINUTES]
 //
 // A silent sound card is recorded, as in in-step.ts. Frames between the hosts take up to 10 ms, by chance.
 import { writeFileSync } from 'node:fs';

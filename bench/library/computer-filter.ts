@@ -1,6 +1,6 @@
 // Compares the CPU time of a page of one computer's music with that of an unfiltered page, without HTTP.
 //
-//     node build/bench/library/computer-filter.js [SONGS]
+//     node bench/library/computer-filter.ts [SONGS]
 import assert from 'node:assert/strict';
 import { contentId, type PeerId } from '../../lib/ids.ts';
 import { LibraryApi, type Page } from '../../peer/library/browse.ts';

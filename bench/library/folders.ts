@@ -1,6 +1,6 @@
 // Measures the CPU time that a shown folder takes to open, and the memory of the tree, in the real program.
 //
-//     node build/bench/library/folders.js [SONGS]     default: 200000, in directories of ten
+//     node bench/library/folders.ts [SONGS]     default: 200000, in directories of ten
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

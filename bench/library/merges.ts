@@ -1,5 +1,5 @@
 // Counts the songs of a real list that the library takes for encodings of one recording, and prints a sample to check.
-//   node build/bench/library/merges.js CATALOG.csv
+//   node bench/library/merges.ts CATALOG.csv
 import { contentId, type SongId } from '../../lib/ids.ts';
 import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { describeFile } from '../../test/fixtures/description.ts';

@@ -1,5 +1,5 @@
 // Measures how many songs the matcher finds when they are named as stores name them, and what a miss costs.
-//   node build/bench/library/store-titles.js [SEED]
+//   node bench/library/store-titles.ts [SEED]
 import { dirname, join } from 'node:path';
 import type { Test } from 'tap';
 import { contentId, type EpochId, type PeerId, type SongId } from '../../lib/ids.ts';

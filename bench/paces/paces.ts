@@ -1,5 +1,5 @@
 // Checks that resting costs no failover that anyone would notice. The three parts mostly wait, so they run side by side.
-//   node build/bench/paces/paces.js [minutes] [playing|resting|alarms]
+//   node bench/paces/paces.ts [minutes] [playing|resting|alarms]
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { releasedMissing } from '../../test/fixtures/released.ts';
 import { avahiMissing } from '../../test/lab/avahi.ts';

@@ -1,5 +1,5 @@
 // A program for lab hosts: asks for an address as a simple resolver does, from a port of its own, and prints the answer that comes back.
-//   node ask-plainly.js NAME ADDRESS-TO-ASK
+//   node ask-plainly.ts NAME ADDRESS-TO-ASK
 import { createSocket } from 'node:dgram';
 import multicastDns from 'multicast-dns';
 

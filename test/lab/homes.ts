@@ -1,13 +1,13 @@
 // Peers of one private network at the sites of sites.ts, and the questions that tests ask about one site's LAN.
 import { writeFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
 import type { Host } from './lab.ts';
 import { musicFolder } from './music.ts';
 import { type Peer, type StartOptions, startPeer, status } from './peers.ts';
 import type { Sites } from './sites.ts';
 import { until } from './until.ts';
 
-const ASK_PLAINLY = join(import.meta.dirname, `ask-plainly${extname(import.meta.filename)}`);
+const ASK_PLAINLY = join(import.meta.dirname, 'ask-plainly.ts');
 const NAME = 'spotify-peer.local';
 const MDNS = '224.0.0.251';
 /** A query that nobody answers is repeated after this. */

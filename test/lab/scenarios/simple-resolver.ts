@@ -1,11 +1,11 @@
 // A phone that asks for names as Android does, in a house where a peer shares its host with Avahi and with a container's bridge.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
 import t from 'tap';
 import { avahiMissing, startAvahi } from '../avahi.ts';
 import { type Host, Lab } from '../lab.ts';
 
-const beside = (name: string): string => join(import.meta.dirname, `../${name}${extname(import.meta.filename)}`);
+const beside = (name: string): string => join(import.meta.dirname, `../${name}.ts`);
 const MDNS = '224.0.0.251';
 
 t.test(

@@ -4,23 +4,21 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fetchArm64System, fetchKernel } from './debian.ts';
-import { buildDownload, buildReleasedDownload, installWithNpm, requireTools, Skip } from './downloads.ts';
+import { buildDownload, buildForWine, buildReleasedDownload, installWithNpm, requireTools, Skip } from './downloads.ts';
 
 /** Release 0.5.0. */
 const LAST_WITHOUT_SETUP = '880aa466';
-/** Wine 8 can't start Node 26, which the published download contains. */
-const NODE_FOR_WINE = ['--node', '22'];
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
   npm: installWithNpm,
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
-    buildDownload(scratch, 'windows-x64', { options: ['--fast', ...NODE_FOR_WINE] });
+    buildForWine(scratch, ['--fast']);
   },
   'windows-setup'(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip', ffmpeg: 'ffmpeg', makensis: 'nsis' });
-    buildDownload(scratch, 'windows-x64', { options: NODE_FOR_WINE });
+    buildForWine(scratch, []);
     buildReleasedDownload(join(scratch, 'released'), 'windows-x64', LAST_WITHOUT_SETUP);
   },
   arm64(scratch) {
@@ -42,7 +40,7 @@ const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
 const PREPARED = 'SPOTIFY_PEER_DOWNLOAD_SCRATCH';
 
 function prepare(): string {
-  const name = basename(process.argv[1] ?? '', '.js');
+  const name = basename(process.argv[1] ?? '', '.ts');
   const preparation = PREPARATIONS[name];
   assert(preparation, `test/package/parts/prepare.ts has no preparation for ${name}`);
   const folder = mkdtempSync(join(tmpdir(), 'spotify-peer-check-'));

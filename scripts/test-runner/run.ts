@@ -29,7 +29,7 @@ const DRAIN_MS = 2_000;
 
 export const outputPathOf = (file: string): string => `build/results/${file.replace(/^test\/|\.ts$/g, '')}.tap`;
 
-const environmentOf = ({ name, downloads }: Suite, limits: Limits): NodeJS.ProcessEnv => ({
+export const environmentOf = ({ name, downloads }: Suite, limits: Limits): NodeJS.ProcessEnv => ({
   NODE_COMPILE_CACHE,
   ...process.env,
   // Reading these certificates takes longer than the rest of Node's startup.

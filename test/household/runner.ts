@@ -28,7 +28,7 @@ function ask(worker: ChildProcess, order: Order): Promise<Report> {
 
 export async function runSeeds(seeds: readonly number[], options: RunOptions): Promise<void> {
   const { jobs, mutant, onReport, ...order } = options;
-  const forkOptions = { execArgv: NODE_OPTIONS, cwd: mutant?.folder, env: mutant?.env };
+  const forkOptions = { execArgv: NODE_OPTIONS, cwd: mutant?.folder, env: { ...process.env, ...mutant?.env } };
   const waiting = [...seeds];
   const work = async (): Promise<void> => {
     let worker: ChildProcess | undefined;

@@ -52,7 +52,7 @@ export async function hunt(mutation: Mutation, { first, explain, skipsControl = 
 
 async function search(mutation: Mutation, order: HuntOrder): Promise<Catch | null> {
   using mutant = makeMutant(mutation);
-  const worker = fork('test/sim/mutant-worker.ts', { cwd: mutant.folder, env: mutant.env });
+  const worker = fork('test/sim/mutant-worker.ts', { cwd: mutant.folder, env: { ...process.env, ...mutant.env } });
   let verdict: Catch | null | undefined;
   worker.once('message', (caught) => {
     verdict = caught as Catch | null;

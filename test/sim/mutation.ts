@@ -68,7 +68,7 @@ function link(from: string, to: string): void {
 export interface Mutant extends Disposable {
   /** The root of the broken copy. Disposing of the mutant deletes it. */
   readonly folder: string;
-  /** For a process that runs in the copy. */
+  /** What a process that runs in the copy adds to its environment. */
   readonly env: NodeJS.ProcessEnv;
   /** Builds the copy's own build/program, which whole peers need for their scan worker. @returns the program */
   bundle(): Promise<string>;
@@ -95,7 +95,7 @@ export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches'>): Mutant
 
   return {
     folder,
-    env: { ...process.env, NODE_COMPILE_CACHE: cache, NODE_COMPILE_CACHE_PORTABLE: '1' },
+    env: { NODE_COMPILE_CACHE: cache, NODE_COMPILE_CACHE_PORTABLE: '1' },
     async bundle() {
       await promisify(execFile)(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
       return join(folder, 'build/program/spotify-peer.js');

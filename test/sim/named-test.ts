@@ -1,6 +1,9 @@
 // Runs one test of a mutant, and tells a failed assertion from every other way in which a run can go wrong.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { limitsOf } from '../../scripts/test-runner/limits.ts';
+import { environmentOf } from '../../scripts/test-runner/run.ts';
+import { type Suite, SUITES } from '../../scripts/test-runner/suites.ts';
 import type { Mutant } from './mutation.ts';
 
 /** The test that must fail. */
@@ -21,7 +24,8 @@ export interface TestRun {
 
 const FOLDERS = ['test/unit', 'test/integration'];
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
-const HANG_MS = 300_000;
+/** A mutant often makes a wait fail, so waits give up sooner than usual. */
+const LIMITS = { ...limitsOf(false), waitSeconds: 30 };
 
 /** A result inside a top-level test that is `not ok`, with its diagnostics. */
 const FAILURE = /^( +)not ok \d+.*\n\1 {2}---\n[^]*?^\1 {2}\.\.\.$/gm;
@@ -47,17 +51,17 @@ function outcomeOf(tap: string, claim: string, failure: string): TestRun['outcom
 
 export async function runNamedTest(mutant: Mutant, trace: Trace): Promise<TestRun> {
   const file = testFileOf(trace);
-  const [, suite] = file.split('/');
-  if (suite !== 'unit') await mutant.bundle();
+  const suite = SUITES.find(({ folder }) => file.startsWith(`${folder}/`)) as Suite;
+  if (suite.name !== 'unit') await mutant.bundle();
 
-  const inherited = Object.entries(mutant.env).filter(([name]) => !name.startsWith('TAP'));
+  // The TAP variables of a test that hunts a mutant would make this run a part of that test.
+  const inherited = Object.entries({ ...environmentOf(suite, LIMITS), ...mutant.env });
   const env = {
-    ...Object.fromEntries(inherited),
-    SPOTIFY_PEER_TEST_SUITE: suite,
+    ...Object.fromEntries(inherited.filter(([name]) => !name.startsWith('TAP'))),
     TAP_FILTER_QUIETLY: '1',
     TAP_GREP: `/${trace.claim.replace(/[^\w ]/g, '\\$&')}/`,
   };
-  const options = { cwd: mutant.folder, env, maxBuffer: OUTPUT_BYTES_MAX, timeout: HANG_MS };
+  const options = { cwd: mutant.folder, env, maxBuffer: OUTPUT_BYTES_MAX, timeout: LIMITS.fileSeconds * 1_000 };
   return new Promise((resolve) => {
     execFile(process.execPath, ['--import', './scripts/before-tests.ts', file], options, (_, stdout, stderr) => {
       // Later failures may follow from the first one.

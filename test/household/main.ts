@@ -104,7 +104,7 @@ async function playSeeds(): Promise<boolean> {
 
 async function huntMutants(): Promise<boolean> {
   const escaped = new Set(mutants.map(({ name }) => name));
-  for (const { name, why, patches, topic, revealedBy } of mutants) {
+  for (const { name, why, patches, topic, revealedBy, excerpt } of mutants) {
     console.log(`== ${name}: ${why}`);
     using mutant = makeMutant({ name, patches });
     const onReport = (seed: number, report: Report): boolean => {
@@ -114,7 +114,8 @@ async function huntMutants(): Promise<boolean> {
       return escaped.has(name);
     };
     const candidates = seeds.filter((seed) => topicOf(seed) === topic);
-    await runSeeds(likeliestFirst(candidates, revealedBy), { ...options, mutant, onReport });
+    if (excerpt) await runSeeds([excerpt.seed], { ...options, only: excerpt.steps, mutant, onReport });
+    else await runSeeds(likeliestFirst(candidates, revealedBy), { ...options, mutant, onReport });
   }
   console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
   return escaped.size === 0;

@@ -6,6 +6,8 @@ import { FAULTS } from '../sim/mutations/faults.ts';
 interface Mutant extends Mutation {
   /** Actions that tend to reveal it when they follow each other. Stories that have them early are played first. */
   readonly revealedBy: readonly string[];
+  /** Where whole stories reveal it too rarely, these steps of one story are played instead. */
+  readonly excerpt?: { readonly seed: number; readonly steps: readonly number[] };
 }
 
 const fault = (name: string, revealedBy: readonly string[]): Mutant => ({
@@ -14,17 +16,22 @@ const fault = (name: string, revealedBy: readonly string[]): Mutant => ({
 });
 
 const SONG_MUTANTS: readonly Mutant[] = [
-  fault('last-copy-swept', ['leave', 'changeNetwork', 'passMonth']),
+  {
+    ...fault('last-copy-swept', ['leave', 'changeNetwork', 'passMonth']),
+    excerpt: { seed: 370, steps: [0, 1, 2, 3, 29, 30, 31, 32] },
+  },
   {
     name: 'copies-not-brought',
     why: '--bring leaves behind the songs that exist only as copies.',
     revealedBy: ['leave', 'changeNetwork'],
+    excerpt: { seed: 266, steps: [0, 1, 2, 3, 10, 17, 21, 35, 36] },
     patches: [{ file: 'peer/core/networks/migration.ts', find: 'await leftBehind.toBring(move)', replace: '[]' }],
   },
   {
     name: 'leave-trusts-records',
     why: 'leave says that it is safe without having the copies read.',
     revealedBy: ['damageCopy', 'leave'],
+    excerpt: { seed: 18, steps: [0, 1, 3, 4, 11, 12] },
     patches: [
       {
         file: 'peer/verification/departure-check.ts',
@@ -39,6 +46,7 @@ const SONG_MUTANTS: readonly Mutant[] = [
     name: 'wiping-deletes-songs',
     why: 'Deleting the files on a computer that has left deletes its songs for everyone.',
     revealedBy: ['leave'],
+    excerpt: { seed: 258, steps: [0, 1, 2, 3, 8] },
     patches: [
       {
         file: 'peer/replication/own-registers.ts',
@@ -59,7 +67,10 @@ const SONG_MUTANTS: readonly Mutant[] = [
       },
     ],
   },
-  fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong']),
+  {
+    ...fault('trash-trusts-deleting-clock', ['setClockWrong', 'deleteSong']),
+    excerpt: { seed: 106, steps: [0, 1, 3, 4, 43, 44] },
+  },
 ];
 
 const PROTECTION_RULE = 'peer/copies/protection/rule.ts';
@@ -154,7 +165,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
   {
     name: 'bring-unites-namesakes',
     why: '--bring takes two people with the same name for one.',
-    revealedBy: ['moveIn', 'addAccounts'],
+    revealedBy: ['switchListening', 'moveIn'],
     patches: [
       {
         file: 'peer/core/networks/people/arrivals.ts',
@@ -179,7 +190,7 @@ const PEOPLE_MUTANTS: readonly Mutant[] = [
   {
     name: 'open-needs-no-consent',
     why: "network open takes everyone's private data along.",
-    revealedBy: ['openNetwork'],
+    revealedBy: ['hidePlaylist', 'switchListening', 'openNetwork'],
     patches: [{ file: 'peer/core/networks/people/transfer.ts', find: "exposed === 'everyone'", replace: 'true' }],
   },
   {

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { MUTANTS } from '../../household/mutants.ts';
+import { storyOf } from '../../household/story.ts';
 import { LIAR } from '../../lab/liar.ts';
 import { broken } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
@@ -25,5 +26,13 @@ t.test('every test that a mutation names exists', async (t) => {
     const source = readFileSync(testFileOf(trace), 'utf8');
     const titles = Array.from(source.matchAll(TOP_LEVEL_TITLE), ([, , title = '']) => title.replaceAll('\\', ''));
     t.equal(titles.filter((title) => title.includes(trace.claim)).length, 1, `${name}: ${trace.claim}`);
+  }
+});
+
+t.test("every excerpt of a story still has the actions that reveal the household's mutant", async (t) => {
+  for (const { name, excerpt, revealedBy } of MUTANTS) {
+    if (!excerpt) continue;
+    const story = storyOf(excerpt.seed);
+    t.match(excerpt.steps.map((index) => story[index]?.action).join(), revealedBy.join(), name);
   }
 });

@@ -142,6 +142,17 @@ for (const isOnline of [false, true]) {
   });
 }
 
+t.test('Next leaves the music on a playing speaker whose computer was too slow to list it', async (t) => {
+  const { web, stored, changeElsewhere, bothOrders } = await playing(t);
+  await changeElsewhere({ playing: true, devices: [KITCHEN] });
+  Object.defineProperty(web.engine, 'isSilent', { get: () => true, set() {} });
+  web.onlineDevices.value = [web.device];
+  web.next();
+
+  t.same(await bothOrders(), ['a[b]cd', 'a[b]cd']);
+  t.has(await stored(), { playing: true, sounding: { devices: [KITCHEN] } });
+});
+
 t.test('away from home, a hidden song that was picked is skipped when its turn comes again', async (t) => {
   const { web, shown, setAway } = await playing(t);
   web.hidden.value = new Set([song('a')]);

@@ -60,11 +60,13 @@ export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
+  // A jump starts paused music as Play does, so it must not leave that to devices that are gone. Music that is playing
+  // stays where it is, because one slow answer from its computer is enough for a speaker to seem offline.
+  const takesOver = !isPlaying.peek() && activeDevices.peek().every(isAbandoned);
+
   const left = current.peek();
   const seconds = moveInQueue(cause, { list: queues.withUpdate(queue.value, { index, keepAdded }), playing: true });
   playTracker.begin(current.value, true);
-  // A jump starts the music as Play does, so it must not leave that to devices that are gone.
-  const takesOver = activeDevices.peek().every(isAbandoned);
   quietly(() => {
     if (takesOver) chooseDevices();
     begin(seconds);

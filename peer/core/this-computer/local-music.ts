@@ -296,7 +296,7 @@ export class OwnMusic implements MachineMusic {
     // A file that has just been read is no longer waiting, but not in any library yet. This also ends the pause in which
     // a long scan gathers its announcements.
     const { ownRegisters, catalog } = await this.#options.session();
-    await ownRegisters.settled();
+    await ownRegisters.flush();
 
     const matches = (await catalog.soFar()).index.search(words, { limit: REQUESTED_FILES_MAX });
     return [...new Set([...files.flatMap((file) => file?.description?.song ?? []), ...matches])];

@@ -28,14 +28,14 @@ const CLIENTS = {
 async function holdAnnouncements(t: Test, { peer }: Computer) {
   const { replica, ownRegisters } = await peer.core.session();
   const write = replica.write.bind(replica);
-  const settled = ownRegisters.settled.bind(ownRegisters);
+  const flush = ownRegisters.flush.bind(ownRegisters);
   const pause = Promise.withResolvers<void>();
   t.teardown(() => pause.resolve());
 
   replace(t, replica, 'write', (changes) => pause.promise.then(() => write(changes)));
-  replace(t, ownRegisters, 'settled', () => {
+  replace(t, ownRegisters, 'flush', () => {
     pause.resolve();
-    return settled();
+    return flush();
   });
 
   const found = recordCalls(t, ownRegisters, 'found');

@@ -455,3 +455,22 @@ t.test('a start compares the files again only if they or their registers have ch
   store.registersBeyond = async function* () {};
   t.ok(await readsFiles(), 'a log that has lost operations');
 });
+
+t.test("a flush doesn't wait for a scan that finds files as fast as they are written", async (t) => {
+  const { replica, ownRegisters, says } = await machine(t);
+  const write = replica.write.bind(replica);
+  let filesLeft = 20;
+  replica.write = (changes) => {
+    if (--filesLeft > 0) ownRegisters.found(describeFile({ title: `later ${filesLeft}` }));
+    return write(changes);
+  };
+
+  const [first, second] = [describeFile({ title: 'first' }), describeFile({ title: 'second' })];
+  ownRegisters.found(first);
+  await new Promise(setImmediate);
+  ownRegisters.found(second);
+  await ownRegisters.flush();
+  t.ok(filesLeft > 0, 'the scan is still running');
+  t.hasStrict(await says(), { [keyOf(first)]: 'first', [keyOf(second)]: 'second' });
+  await ownRegisters.settled();
+});

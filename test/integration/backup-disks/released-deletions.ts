@@ -1,4 +1,4 @@
-// The files of a backup disk are judged as in release 0.8.
+// The files of a backup disk are judged as in release 0.10.
 import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { Random } from '../../../lib/random.ts';
@@ -6,7 +6,7 @@ import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { indexOf, stored } from '../../fixtures/backups/backup-index.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { watchBranches } from '../../fixtures/branches.ts';
-import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';
+import { moduleOfTenth, releasedMissing } from '../../fixtures/released.ts';
 
 const PATH = 'peer/backup-disks/deletions.ts';
 const DAY_MS = 86_400_000;
@@ -83,7 +83,7 @@ const decisionsOf = (code: any, situation: Situation) => {
 t.test('every file gets the same verdict and the same new state', { skip: releasedMissing() }, async (t) => {
   const random = seeded(t);
   const unreached = await watchBranches(PATH);
-  const before = await moduleOfEighth(PATH);
+  const before = await moduleOfTenth(PATH);
   const now = await import('../../../peer/backup-disks/deletions.ts');
   const situations = Array.from({ length: effort({ short: 3_000, long: 100_000 }) }, () => situationOf(random));
 

@@ -1,4 +1,4 @@
-// A backup disk offers the same files to a restore as in release 0.8.
+// A backup disk offers the same files to a restore as in release 0.10.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { watchBranches } from '../../fixtures/branches.ts';
-import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';
+import { moduleOfTenth, releasedMissing } from '../../fixtures/released.ts';
 
 const PATHS = ['contents', 'copies', 'paths'].map((name) => `peer/recovery/disk/backup-${name}.ts`);
 const WRITTEN_MS = 1_700_000_000_000;
@@ -163,7 +163,7 @@ const options = {
 t.test('a restore is offered the same files, and the same copies in the same order', options, async (t) => {
   const random = seeded(t);
   const unreached = await watchBranches(...PATHS);
-  const before = await moduleOfEighth('peer/recovery/disk/backup-contents.ts');
+  const before = await moduleOfTenth('peer/recovery/disk/backup-contents.ts');
   const now = await import('../../../peer/recovery/disk/backup-contents.ts');
   const folder = t.testdir();
 

@@ -1,4 +1,4 @@
-// A backup file's own lines are written and read as in release 0.8.
+// A backup file's own lines are written and read as in release 0.10.
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import t from 'tap';
@@ -6,7 +6,7 @@ import { codeOf, messageOf } from '../../../lib/errors.ts';
 import { BACKUP_SERIES_MAX } from '../../../lib/limits.ts';
 import * as now from '../../../peer/recovery/backup/file.ts';
 import { parseRecord } from '../../../peer/recovery/backup/records.ts';
-import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';
+import { moduleOfTenth, releasedMissing } from '../../fixtures/released.ts';
 import { damagedLines } from '../../fixtures/stored-records/damage.ts';
 
 const SONG = { type: 'song', id: 'ab'.repeat(16), artist: 'Nina', title: 'Sinnerman', album: '', durationMs: 622_000 };
@@ -25,7 +25,7 @@ t.test(
   'a line that is no record, or has too large a cover, is treated the same',
   { skip: releasedMissing() },
   async (t) => {
-    const before = await moduleOfEighth('peer/recovery/backup/records.ts');
+    const before = await moduleOfTenth('peer/recovery/backup/records.ts');
     const hugeCover = { type: 'cover', base64: 'A'.repeat(20_000_000) };
     const outcomesOf = (parse: (line: any) => unknown): unknown[] =>
       [null, 1, 'song', [], {}, { type: 1 }, { type: 'newer' }, hugeCover].map((line) => {
@@ -40,7 +40,7 @@ t.test(
 );
 
 t.test('a file has the same first and last lines', { skip: releasedMissing() }, async (t) => {
-  const before = await moduleOfEighth('peer/recovery/backup/file.ts');
+  const before = await moduleOfTenth('peer/recovery/backup/file.ts');
   for (const options of [undefined, { isPersonal: false }, { isPersonal: true, privateHouse, series }, { series }]) {
     const textOf = async (code: any): Promise<string> =>
       gunzipSync(await buffer(code.encodeBackup(RECORDS, 5, options))).toString();
@@ -52,7 +52,7 @@ t.test(
   'the same first and last lines are accepted, or refused for the same reason',
   { skip: releasedMissing() },
   async (t) => {
-    const before = await moduleOfEighth('peer/recovery/backup/file.ts');
+    const before = await moduleOfTenth('peer/recovery/backup/file.ts');
     const seriesOf = (length: number) => ({ ...series, includes: { ...Array.from({ length }, () => 1) } });
     const headers = [
       ...variationsOfLine(HEADER),

@@ -104,9 +104,9 @@ export class OwnMusic implements MachineMusic {
   /** When the last scan ended; infinite while one is running. */
   #scanEndedAt: Millis = -Infinity;
   #hasReportedLosses = false;
-  #endFirstScan = (): void => undefined;
+  readonly #firstScan = Promise.withResolvers<void>();
   /** Resolves when the first pass over the folders has ended, whether or not it succeeded. */
-  readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
+  readonly firstScan: Promise<void> = this.#firstScan.promise;
   readonly #disks: OwnDisks;
 
   constructor(options: OwnMusicOptions) {
@@ -286,7 +286,7 @@ export class OwnMusic implements MachineMusic {
 
   /** Moves the files that match a search to the front of the scan.
    *  @param wait whether to wait for nothing, for the best match, or for its whole folder
-   *  @returns the songs of the files that it waited for, and the matching songs that were read before */
+   *  @returns the songs of the files that it waited for, and its own matching songs that were read before */
   async scanFirst(words: string, wait: ScanWait): Promise<readonly SongId[]> {
     const late = new AbortController();
     const cancel = this.#options.clock.after(SCAN_WAIT_MS, () => late.abort());
@@ -298,7 +298,11 @@ export class OwnMusic implements MachineMusic {
     const { ownRegisters, catalog } = await this.#options.session();
     await ownRegisters.flush();
 
-    const matches = (await catalog.soFar()).index.search(words, { limit: REQUESTED_FILES_MAX });
+    // The caller would wait in vain for another computer's song that it already knows to be deleted.
+    const library = await catalog.soFar();
+    const matches = library.index
+      .search(words, { limit: REQUESTED_FILES_MAX })
+      .filter((id) => library.entry(id)?.is('own'));
     return [...new Set([...files.flatMap((file) => file?.description?.song ?? []), ...matches])];
   }
 
@@ -473,7 +477,7 @@ export class OwnMusic implements MachineMusic {
       this.#logScan(session);
     }
 
-    this.#endFirstScan();
+    this.#firstScan.resolve();
     this.#announceScanState();
     onChange('catalog');
     onChange('scan');

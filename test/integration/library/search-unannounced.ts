@@ -82,11 +82,14 @@ for (const [client, isElsewhere] of [
 
 t.test('the scanning computer names the song, so that the other one can wait for it to arrive', async (t) => {
   const attic = await computer(t, 'attic');
-  const hall = await computer(t, 'hall');
+  const folders = await home(t);
+  await fill(folders.music, { 'other.flac': flac({ seconds: 3, tags: { title: `${TITLE} Again` } }) });
+  const hall = await computer(t, 'hall', folders);
+  await eventually(async () => (await attic.api.get('songs')).songs.length, 1);
   await scanUnannounced(t, attic);
 
   const { members } = await hall.peer.core.session();
   const named = await members.ask(attic.peer.core.id, 'scan-first', ['harbour lights', 'file']);
-  const [{ id }] = (await attic.api.get('songs')).songs;
-  t.strictSame((named as Uint8Array[]).map(hex), [id]);
+  const { id } = (await attic.api.get('songs')).songs.find(({ title }: { title: string }) => title === TITLE);
+  t.strictSame((named as Uint8Array[]).map(hex), [id], "but not the other one's song, which may be gone by now");
 });

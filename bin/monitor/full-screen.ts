@@ -24,19 +24,18 @@ export const supportsFullScreen = (env: NodeJS.ProcessEnv = process.env): boolea
   process.stdout.isTTY === true && env['TERM'] !== 'dumb';
 
 export class FullScreen {
+  readonly #end = Promise.withResolvers<void>();
   /** Settles when the person quits, or the process is told to end. */
-  readonly quit: Promise<void>;
+  readonly quit: Promise<void> = this.#end.promise;
   readonly #options: FullScreenOptions;
   readonly #terminal: Terminal;
   readonly #timer: NodeJS.Timeout;
   readonly #colors = colorsFor(process.stdout);
   #samples: { readonly at: Millis; readonly count: number }[] = [];
-  #end: () => void = () => undefined;
 
   constructor(options: FullScreenOptions) {
     this.#options = options;
-    this.quit = new Promise((resolve) => (this.#end = resolve));
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, this.#end);
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => this.#end.resolve());
     this.#terminal = new Terminal({
       input: process.stdin,
       output: process.stdout,
@@ -55,7 +54,7 @@ export class FullScreen {
   #press(key: Key): void {
     const { view } = this.#options;
     const isQuit = (key.ctrl && key.name === 'c') || (!view.isTyping && key.name === 'q');
-    if (isQuit) this.#end();
+    if (isQuit) this.#end.resolve();
     else if (view.press(key, (process.stdout.rows || 24) >> 1)) this.#paint();
   }
 

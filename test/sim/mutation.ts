@@ -8,7 +8,6 @@ import { linkSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, st
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { parseSync } from 'rolldown/utils';
-import type { Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
 import type { SubjectName } from './subjects.ts';
 
@@ -18,6 +17,14 @@ export interface Patch {
   /** Stands there exactly once. */
   readonly find: string;
   readonly replace: string;
+}
+
+/** The test that must fail. */
+export interface Trace {
+  /** Below test/unit or test/integration, without its extension. */
+  readonly file: string;
+  /** The title of a top-level test, or a part of it that no other title has. */
+  readonly claim: string;
 }
 
 export interface Mutation {

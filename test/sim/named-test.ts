@@ -4,15 +4,7 @@ import { existsSync } from 'node:fs';
 import { limitsOf } from '../../scripts/test-runner/limits.ts';
 import { environmentOf } from '../../scripts/test-runner/run.ts';
 import { type Suite, SUITES } from '../../scripts/test-runner/suites.ts';
-import type { Mutant } from './mutation.ts';
-
-/** The test that must fail. */
-export interface Trace {
-  /** Below test/unit or test/integration, without its extension. */
-  readonly file: string;
-  /** The title of a top-level test, or a part of it that no other title has. */
-  readonly claim: string;
-}
+import type { Mutant, Trace } from './mutation.ts';
 
 export interface TestRun {
   /** `broke`: the test threw, timed out or never ran, which says nothing about its assertions. */

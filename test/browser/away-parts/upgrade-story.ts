@@ -64,7 +64,7 @@ interface Place {
   second: number;
 }
 
-// The release computes password hashes at full cost (see scripts/before-tests.mjs).
+// The release computes password hashes at full cost (see scripts/before-tests.ts).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
 /** Reads an album's tones. With `titleOf`, they become a book that only its file names put in order. */

@@ -12,7 +12,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, type Home } from '../../fixtures/whole-peer.ts';
 
-// The release computes password hashes at full cost (see scripts/before-tests.mjs).
+// The release computes password hashes at full cost (see scripts/before-tests.ts).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
 /** The genre of each song, by album. */

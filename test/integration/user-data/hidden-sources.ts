@@ -12,7 +12,7 @@ import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { settled } from '../../fixtures/settled.ts';
 
-// The release computes password hashes at full cost (see scripts/before-tests.mjs).
+// The release computes password hashes at full cost (see scripts/before-tests.ts).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
 const ALBUMS = ['Folk', 'Metal', 'Shared', 'Swing'];

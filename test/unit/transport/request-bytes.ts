@@ -144,11 +144,11 @@ t.test('trust sends the subnet before the router', async (t) => {
   await new SharedTrust({ ...options, lans, connections, isHousehold: () => true } as never).askNeighbours();
 });
 
-t.test('links lists six fields for each member', async (t) => {
+t.test('links lists five fields for each member', async (t) => {
   const links = () => [{ peer: PEER, name: 'attic', distant: true, lastHeardMs: 1.6, tunnel: '' }];
   const method = new Reachability({ clock: new ManualClock(), links } as never).handlers().get('links');
   t.strictSame(await method?.handler(null, {} as never), {
     kind: 'value',
-    value: [[idToBytes(PEER), 'attic', true, 2, '', false]],
+    value: [[idToBytes(PEER), 'attic', true, 2, '']],
   });
 });

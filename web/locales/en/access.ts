@@ -28,13 +28,5 @@ export const access = {
   internet: 'It can only be used at home. To use it over the internet, its owner needs to make it private.',
   tunnel:
     'It can only be used at home, and you’re connecting over a VPN. To use it from anywhere, its owner needs to make it private.',
-  localNetworks: 'Local networks',
-  localNetworksMore: 'Your library is only open to devices on networks that you trust.',
-  trusted: 'Trusted',
-  notTrusted: 'Not trusted',
   trust: 'Trust',
-  untrust: 'Stop trusting',
-  trustTitle: 'Trust this network?',
-  trustMore:
-    'Anyone on it will be able to listen, edit playlists and copy your library. Your other computers on it will trust it too. Only do this at home.',
 };

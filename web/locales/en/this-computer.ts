@@ -61,4 +61,12 @@ export const thisComputer = {
   copiesStay: 'Songs that have a copy stay, and restoring turns them back into files.',
   restoreFirst: 'Restore first',
   resetsLost: (name: string): string => `Only ${name} can reset some passwords. Log in as an owner to take that over.`,
+  localNetworks: 'Local networks',
+  localNetworksMore: 'Your library is only open to devices on networks that you trust.',
+  trusted: 'Trusted',
+  notTrusted: 'Not trusted',
+  untrust: 'Stop trusting',
+  trustTitle: 'Trust this network?',
+  trustMore:
+    'Anyone on it will be able to listen, edit playlists and copy your library. Your other computers on it will trust it too. Only do this at home.',
 };

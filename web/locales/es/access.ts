@@ -27,13 +27,5 @@ export const access: Texts['access'] = {
   internet: 'Solo se puede usar en casa. Para usarla por internet, su propietario tiene que hacerla privada.',
   tunnel:
     'Solo se puede usar en casa, y te estás conectando por una VPN. Para usarla desde cualquier lugar, su propietario tiene que hacerla privada.',
-  localNetworks: 'Redes locales',
-  localNetworksMore: 'Tu biblioteca solo está abierta a los dispositivos de las redes en las que confías.',
-  trusted: 'De confianza',
-  notTrusted: 'No es de confianza',
   trust: 'Confiar',
-  untrust: 'Dejar de confiar',
-  trustTitle: '¿Confiar en esta red?',
-  trustMore:
-    'Cualquiera que se conecte a ella podrá escuchar, editar listas y copiar tu biblioteca. Tus otros ordenadores también confiarán en ella. Hazlo solo en casa.',
 };

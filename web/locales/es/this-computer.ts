@@ -72,4 +72,12 @@ export const thisComputer: Texts['thisComputer'] = {
   copiesStay: 'Las canciones con copia se quedan, y al restaurarlas vuelven a ser archivos.',
   restoreFirst: 'Restaurar antes',
   resetsLost: (name) => `Solo ${name} puede restablecer algunas contraseñas. Entra como propietario para sustituirlo.`,
+  localNetworks: 'Redes locales',
+  localNetworksMore: 'Tu biblioteca solo está abierta a los dispositivos de las redes en las que confías.',
+  trusted: 'De confianza',
+  notTrusted: 'No es de confianza',
+  untrust: 'Dejar de confiar',
+  trustTitle: '¿Confiar en esta red?',
+  trustMore:
+    'Cualquiera que se conecte a ella podrá escuchar, editar listas y copiar tu biblioteca. Tus otros ordenadores también confiarán en ella. Hazlo solo en casa.',
 };

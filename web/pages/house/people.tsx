@@ -2,9 +2,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { InvitationJson } from '../../../lib/api/invitations.ts';
 import type { ProfileJson, UserJson } from '../../../lib/api/users.ts';
-import { codeOf } from '../../../lib/errors.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { api } from '../../api/client.ts';
+import { api, ApiError } from '../../api/client.ts';
 import { NOBODY, profiles, session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
@@ -147,7 +146,7 @@ async function removeName(name: string): Promise<void> {
   try {
     await api('POST /api/profiles/remove', { body: { name } });
   } catch (error) {
-    if (codeOf(error) !== 'EXISTS') throw error;
+    if (!(error instanceof ApiError && error.code === 'EXISTS')) throw error;
     return showToast(words.cannotRemove(name));
   }
   await refreshProfiles();

@@ -82,12 +82,18 @@ appTest('a book in one file', async (t, watch) => {
     await book.seekTo(page, 150);
     await bookmarkBecomes(150);
     const [{ song }] = await api.get('queues');
+    // The page reads the bookmarks late, so it first takes the next jumps for a part of that search.
+    const late = Promise.withResolvers<void>();
+    await page.route('**/api/bookmarks?*', (route) => late.promise.then(() => route.continue()));
     await api.post('bookmarks', { profile: 'Anna', places: [{ song: song.id, positionMs: 200_000 }] });
     await book.isNear(page, 200);
 
     await book.seekTo(page, 900);
     await book.seekTo(page, 1_200);
     await bookmarkBecomes(1_200);
+    await page.getByText(words.jumpedFrom('0:00')).waitFor();
+    late.resolve();
+    await page.getByText(words.jumpedFrom('3:20')).waitFor();
     await undo(page);
     t.equal(await secondOf(page), 200);
     await bookmarkBecomes(200);

@@ -9,6 +9,9 @@ import { clock } from '../../locales/format.ts';
 import { player as words } from '../../locales/texts.ts';
 import { latestBookmark } from './bookmarks.ts';
 
+/** This page and the peers may differ this much about where the same jump began. */
+const SAME_START_MS = 15_000;
+
 /** A listener who has played on for minutes meant to jump. */
 const recentJump = computed(() => {
   const { jump, resumeMs = 0 } = latestBookmark.value ?? {};
@@ -18,17 +21,21 @@ const recentJump = computed(() => {
 /** @param goBack returns to the place that was left, given the ids of the recording that the jump led to */
 export function offerUndoOfJumps(goBack: (jump: Jump, landedIn: readonly string[]) => void): void {
   const openedAtMs = Date.now();
-  // This page and the peers may differ a little about where a jump began, but not about where it led.
-  let offered: readonly [song?: string | undefined, landedMs?: number | undefined] = [];
+  let offered: readonly [song?: string | undefined, landedMs?: number | undefined, fromMs?: number] = [];
 
   effect(() => {
     const jump = recentJump.value;
     const { songIds = [], changedAtMs = 0 } = latestBookmark.value ?? {};
     // A jump from before this page was opened is no news, also once the listener has played on from there.
     if (changedAtMs < openedAtMs) offered = [songIds[0], jump?.landedMs];
-    if (!jump || !isVisible.value || (songIds.includes(offered[0] ?? '') && offered[1] === jump.landedMs)) return;
+    if (!jump || !isVisible.value) return;
 
-    offered = [songIds[0], jump.landedMs];
+    // The offer is corrected if the peers know of a place that this page hadn't heard of when it jumped.
+    const [song = '', landedMs, fromMs = jump.positionMs] = offered;
+    if (songIds.includes(song) && landedMs === jump.landedMs && Math.abs(fromMs - jump.positionMs) <= SAME_START_MS)
+      return;
+
+    offered = [songIds[0], jump.landedMs, jump.positionMs];
     const undo = (): void => {
       offered = [jump.song, jump.positionMs];
       goBack(jump, songIds);

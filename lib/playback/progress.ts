@@ -84,10 +84,10 @@ export class Progress {
   /** Ignores ordinary songs, and a late or counted place if the person has listened elsewhere since. */
   add(place: Place): void {
     const { recording, lateByMs, countedFromMs } = place;
-    if (!hasPlace(recording) || this.#isOutdated(recording, lateByMs)) return;
+    if (!hasPlace(recording) || (countedFromMs === undefined && this.#isOutdated(recording, lateByMs))) return;
 
     // A counted place may not have been heard, so it gets the time of the report that it was counted from.
-    const heardAt = this.#now - (lateByMs ?? Math.max(0, place.positionMs - (countedFromMs ?? place.positionMs)));
+    const heardAt = this.#now - (lateByMs ?? 0) - Math.max(0, place.positionMs - (countedFromMs ?? place.positionMs));
     const before = this.#spots.get(bookKeyOf(recording)) ?? this.continuationOf(recording);
     const hasMovedSince = countedFromMs !== undefined && !isAt(before, { recording, positionMs: countedFromMs });
     if (hasMovedSince && this.#stampsOf(recording).greatest >= heardAt) return;

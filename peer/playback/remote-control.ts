@@ -248,11 +248,13 @@ function queuesLosingDevices(
   return others.map((one) => [isHeard(one) ? one : { ...one, queue: { ...one.queue, playing: false } }, taken]);
 }
 
-/** Takes devices out of a queue. It keeps playing on its other devices, and pauses if it has none left. */
+/** Takes devices out of a queue. It keeps playing on its other devices, and pauses if it has none left.
+ *  @param lateByMs how long ago they left, which is the moment that `now` names */
 export function withoutDevices(
   { profile, device, queue, ...rest }: OwnedQueue,
   taken: ReadonlySet<DeviceId>,
   { now, lengthOf, nameOf, places }: Pick<UpdateContext, 'lengthOf' | 'nameOf' | 'now' | 'places'>,
+  lateByMs?: Millis,
 ): QueueChange {
   const devices = devicesOf({ profile, device, queue, ...rest });
   const left = devices.filter((id) => !taken.has(id));
@@ -260,7 +262,7 @@ export function withoutDevices(
   const { index, positionMs, playing } = position;
 
   const place = placeLeft(places.playheadOf(queue, position), { isLeaving: false });
-  if (place) places.of(profile).progress?.add(place);
+  if (place) places.of(profile).progress?.add({ ...place, lateByMs });
   return {
     who: { profile, name: nameOf(profile) },
     device,

@@ -332,7 +332,7 @@ export class Remote {
 
       const places = new QueuePlaces({ people, library });
       const moment = { now, lengthOf, places, nameOf: profiles.nameOf };
-      await queues.change(() => [withoutDevices(followed, new Set([device]), moment)], {
+      await queues.change(() => [withoutDevices(followed, new Set([device]), moment, this.#options.now() - now)], {
         places: () => places.changes(),
       });
     });

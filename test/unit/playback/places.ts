@@ -83,6 +83,19 @@ t.test('a pause from a remote, other music, another queue and a lost device each
   }
 });
 
+t.test('what a lost device hears while the computer waits for it to return still counts', async (t) => {
+  const { play, pass, placeIn, report, remote, clock } = listening(t);
+  await play(PHONE, { songs: BOOK, positionMs: MINUTE_MS });
+  const leftAt = pass(1_000);
+  pass(5_000);
+  await remote.release(PHONE, leftAt);
+  t.equal(await placeIn('One'), 'One 61');
+
+  pass(MINUTE_MS);
+  await report('Two', 20_000, clock.now - (leftAt + 2_000));
+  t.equal(await placeIn('One'), 'Two 20');
+});
+
 t.test('the time since its last report is not counted for a device that is offline', async (t) => {
   for (const update of [{ playing: false }, { playing: true, devices: [PHONE], renewedBy: PHONE }]) {
     const { play, change, pass, placeIn, queueOn, open } = listening(t);

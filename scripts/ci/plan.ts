@@ -36,7 +36,7 @@ export const IN_EVERY_RUN: readonly string[] = [
 ];
 
 /** Add a shard if a run takes more than 45 minutes. */
-export const SHARD_COUNT = 4;
+export const SHARD_COUNT = 6;
 
 export interface Plan {
   readonly everyRun: readonly string[];

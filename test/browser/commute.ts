@@ -1,4 +1,5 @@
 // A book of 40 MP3s on a commute, while somebody listens to the same book at home.
+import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
 import { eventually } from '../fixtures/clients/listener.ts';
 import { SALT } from './app-parts/house.ts';
@@ -12,6 +13,8 @@ const TITLES = Array.from({ length: 40 }, (_, i) => `Part ${i + 1}`);
 const SHORT = ['Part 2', 'Part 40'];
 const SECONDS = Object.fromEntries(TITLES.map((title) => [title, SHORT.includes(title) ? 4 : 30]));
 const BEGUN_MS = 12_000;
+/** A phone says how long ago it heard a place, so a slow request makes that place seem later by as much. */
+const CLEARLY_LATER_MS = 5_000;
 const BOOK = { name: 'The Long Tide', artist: 'Ida Wren', genre: 'Audiobook', songs: SECONDS };
 
 t.test('a place reaches the house after a commute, unless a later one is there', { ...withChromium }, async (t) => {
@@ -89,6 +92,7 @@ t.test('a place reaches the house after a commute, unless a later one is there',
   await leave();
   await play(BOOK.name, 'Part 4');
   await pause();
+  await sleep(CLEARLY_LATER_MS);
   await listenAtHome(LISTENER, 'Part 9');
   const { bookmarks } = await call(`bookmarks?profile=${LISTENER}`);
 

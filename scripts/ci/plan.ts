@@ -1,4 +1,4 @@
-// Which slow tests a CI run takes. A test runs unless LEFT_OUT gives a reason.
+// Chooses the slow tests of a CI run. A test runs unless LEFT_OUT gives a reason.
 import { balance, isRecorded } from '../test-runner/durations.ts';
 import { filesMatching, SLOW_SUITES } from '../test-runner/suites.ts';
 

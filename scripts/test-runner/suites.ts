@@ -9,7 +9,7 @@ export interface Suite {
   readonly hasSubfolders?: boolean;
   /** Suites of the same round run side by side. */
   readonly round: number;
-  /** Which files share processes, to load modules less often; see shares.ts. */
+  /** The files that share processes, to load modules less often; see shares.ts. */
   readonly sharing?: 'all' | 'some';
   /** Whether it fetches packages from the internet. */
   readonly downloads?: boolean;

@@ -49,6 +49,7 @@ export const {
   picker,
   playlists,
   privacy,
+  queueTexts,
   recovery,
   replacement,
   restore,

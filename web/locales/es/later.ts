@@ -19,6 +19,7 @@ export * from './notices.ts';
 export * from './party-page.ts';
 export * from './people.ts';
 export * from './playback/alarms.ts';
+export * from './playback/queue.ts';
 export * from './playback/scrobbling.ts';
 export * from './playback/device-picker.ts';
 export * from './playback/stations-page.ts';

@@ -6,6 +6,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { DevicesButton } from '../../widgets/devices/devices-button.tsx';
 import { EqualiserButton } from '../../widgets/player/equaliser-button.tsx';
 import { shownName } from '../../api/computer-names.ts';
+import { queueTexts } from '../../locales/later-texts.ts';
 import { common, player as words, songMenu } from '../../locales/texts.ts';
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
@@ -53,7 +54,9 @@ function Safety({ song }: { readonly song: SongJson }) {
   return (
     <p class="line soft small">
       <span class="lit-window" />
-      <span>{others[0] === undefined ? words.onlyFrom(servingName) : words.alsoFrom(servingName, others[0])}</span>
+      <span>
+        {others[0] === undefined ? queueTexts.onlyFrom(servingName) : queueTexts.alsoFrom(servingName, others[0])}
+      </span>
     </p>
   );
 }
@@ -89,7 +92,7 @@ const Title = ({ song }: { readonly song: SongJson }): VNode => (
       )}
       {playsHere.value
         ? !song.isStation && <Safety song={song} />
-        : elsewhere.value && <p class="soft small cut">{words.playingWhere(elsewhere.value)}</p>}
+        : elsewhere.value && <p class="soft small cut">{queueTexts.playingWhere(elsewhere.value)}</p>}
     </div>
     <span class="line push">
       <LikePlaying song={song} />
@@ -140,14 +143,14 @@ function Deck({ view, lyricsLabel, onView }: DeckProps): VNode {
 function Origin(): ComponentChildren {
   const { source, index, entries } = queue.value;
   const link = source.name && <a href={source.href || undefined}>{source.name}</a>;
-  if (entries[index]?.isAdded) return words.fromQueue;
-  if (isAutoplayed(entries[index], source)) return link ? [words.similarTo, ' ', link] : words.autoplayed;
-  if (source.href.startsWith('/search?')) return [words.fromSource, ' ', link];
+  if (entries[index]?.isAdded) return queueTexts.fromQueue;
+  if (isAutoplayed(entries[index], source)) return link ? [queueTexts.similarTo, ' ', link] : queueTexts.autoplayed;
+  if (source.href.startsWith('/search?')) return [queueTexts.fromSource, ' ', link];
   const { at, of } = placeInSource(queue.value);
-  if (isBook.value && of === 1) return link && [words.fromSource, ' ', link];
+  if (isBook.value && of === 1) return link && [queueTexts.fromSource, ' ', link];
 
-  const place = (isBook.value ? words.partOf : words.songOf)(number(at), number(of));
-  return link ? [words.fromSource, ' ', link, ', ', place] : place;
+  const place = (isBook.value ? queueTexts.partOf : words.songOf)(number(at), number(of));
+  return link ? [queueTexts.fromSource, ' ', link, ', ', place] : place;
 }
 
 export function Playing() {
@@ -166,7 +169,7 @@ export function Playing() {
       <section>
         <h1>{words.nothing}</h1>
         <p class="soft">
-          <a href="/albums">{words.nothingMore}</a>
+          <a href="/albums">{queueTexts.nothingMore}</a>
         </p>
       </section>
     );

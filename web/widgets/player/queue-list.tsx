@@ -21,6 +21,7 @@ import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
 import { upcomingEntries } from '../../state/player/upcoming.ts';
 import './queue-list.css';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
+import { queueTexts } from '../../locales/later-texts.ts';
 import { player as words } from '../../locales/texts.ts';
 import { nextInQueue } from '../../../lib/music/queue-edits.ts';
 import { needsComputer } from '../../components/needs-computer.tsx';
@@ -40,13 +41,16 @@ const listOf = (items: readonly Entry[], label: string): List<Entry> => ({
 function remove(entries: readonly Entry[]): void {
   const [first, second] = entries;
   if (first)
-    removeWithUndo(entries, second ? words.takenSeveral(number(entries.length)) : words.taken(titleOf(first.song)));
+    removeWithUndo(
+      entries,
+      second ? queueTexts.takenSeveral(number(entries.length)) : queueTexts.taken(titleOf(first.song)),
+    );
 }
 
 async function saveAsPlaylist(): Promise<void> {
   const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
   await saveSongsAsPlaylist(
-    words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`),
+    queueTexts.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`),
     songs.filter((id) => !isStationId(id) && !hidden.peek().has(id)).slice(0, PLAYLIST_ITEMS_MAX),
   );
 }
@@ -67,20 +71,21 @@ function UpNext(): VNode {
 
   const [firstAutoplayed] = autoplayed(queue.value);
   const added = nextInQueue({ entries: later, index: -1 }).length;
-  const nextFrom = source.name === '' || upcoming.length === 0 ? words.comesNext : words.nextFrom(source.name);
+  const nextFrom =
+    source.name === '' || upcoming.length === 0 ? queueTexts.comesNext : queueTexts.nextFrom(source.name);
   const headingAt = (i: number): string | undefined => {
-    if (firstAutoplayed && upcoming[i] === firstAutoplayed) return words.autoplayed;
+    if (firstAutoplayed && upcoming[i] === firstAutoplayed) return queueTexts.autoplayed;
     return i === added ? nextFrom : undefined;
   };
 
   const list: List<Entry> = {
-    ...listOf(upcoming, words.comesNext),
+    ...listOf(upcoming, queueTexts.comesNext),
     heading: (_, i) => (i > 0 ? headingAt(i) : undefined),
     more: (entry) => (
-      <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
+      <IconButton icon="close" label={queueTexts.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
     ),
     worksOffline: true,
-    remove: { label: words.removeFromQueue, act: remove },
+    remove: { label: queueTexts.removeFromQueue, act: remove },
     onMove(moves) {
       for (const { item, to } of moves) moveTo(item, to);
     },
@@ -90,10 +95,10 @@ function UpNext(): VNode {
   const isWhole = repeat.value === 'one' || (before === 0 && more === 0);
   const repeats = repeated.length > 0 && (
     <>
-      <h3>{repeat.value === 'one' ? words.repeatsNext : words.startsOver}</h3>
+      <h3>{repeat.value === 'one' ? queueTexts.repeatsNext : queueTexts.startsOver}</h3>
       {isWhole && (
         <SongGrid
-          list={{ ...listOf(repeated.slice(0, SHOWN), words.repeated), isCurrent: () => false }}
+          list={{ ...listOf(repeated.slice(0, SHOWN), queueTexts.repeated), isCurrent: () => false }}
           class="queue-repeated"
         />
       )}
@@ -101,23 +106,23 @@ function UpNext(): VNode {
   );
   if (repeats && upcoming.length === 0) return repeats;
 
-  const title = added > 0 ? words.nextInQueue : headingAt(0);
+  const title = added > 0 ? queueTexts.nextInQueue : headingAt(0);
   return (
     <>
       {repeat.value === 'one' && repeats}
       <div class="heading">
-        <h3>{repeat.value === 'one' && repeats ? words.afterRepeat : title}</h3>
+        <h3>{repeat.value === 'one' && repeats ? queueTexts.afterRepeat : title}</h3>
         {added > 0 && !isAtParty.value && (
           <button
             type="button"
             class="link small push"
-            onClick={() => void clearQueue(words.isCleared).catch(showError)}
+            onClick={() => void clearQueue(queueTexts.isCleared).catch(showError)}
           >
             {words.clear}
           </button>
         )}
       </div>
-      {upcoming.length === 0 && <p class="soft">{words.nothingNext}</p>}
+      {upcoming.length === 0 && <p class="soft">{queueTexts.nothingNext}</p>}
       <SongGrid list={list} class="queue-next" />
       {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
       {repeat.value === 'all' && repeats}
@@ -135,7 +140,7 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
         <span class="line push">
           {entries.some(({ song }) => !song.isStation) && !isGuest.value && (
             <button type="button" class="link small" {...needsComputer(() => void saveAsPlaylist().catch(showError))}>
-              {words.saveAsPlaylist}
+              {queueTexts.saveAsPlaylist}
             </button>
           )}
           {children}

@@ -1,0 +1,28 @@
+import type { Texts } from '../../en/types.ts';
+
+export const queueTexts: Texts['queueTexts'] = {
+  nothingMore: 'Explorar álbumes',
+  comesNext: 'A continuación',
+  nothingNext: 'La cola está vacía. Elige «Reproducir a continuación» o «Añadir a la cola» en el menú de una canción.',
+  isCleared: 'Cola vaciada',
+  taken: (title) => `Se ha quitado ${title} de la cola`,
+  takeOut: (title) => `Quitar ${title} de la cola`,
+  onlyFrom: (computer) => `Sonando desde ${computer}.`,
+  alsoFrom: (computer, other) => `Sonando desde ${computer}. Si se desconecta, ${other} también tiene esta canción.`,
+  fromSource: 'De',
+  similarTo: 'Similar a',
+  removeFromQueue: 'Quitar de la cola',
+  takenSeveral: (songs) => `Se han quitado ${songs} canciones de la cola`,
+  saveAsPlaylist: 'Guardar como lista',
+  savedQueue: (when) => `Cola del ${when}`,
+  autoplayed: 'Automática',
+  playingWhere: (where) => `Sonando ${where.charAt(0).toLowerCase()}${where.slice(1)}`,
+  partOf: (at, all) => `parte ${at} de ${all}`,
+  repeatsNext: 'A continuación, en bucle',
+  afterRepeat: 'Al saltar esta canción',
+  startsOver: 'Se repite desde el principio',
+  repeated: 'Canciones en bucle',
+  nextInQueue: 'Siguiente en la cola',
+  nextFrom: (source) => `Siguiente de ${source}`,
+  fromQueue: 'De tu cola',
+};

@@ -28,7 +28,6 @@ export type LogEvent =
   | 'shortfall'
   | 'mass-deletion'
   | 'left-out'
-  | 'held-songs'
   | 'lost-songs'
   | 'disk-recovered'
   | 'coordinator'

@@ -99,12 +99,6 @@ function declareFolders(program: Command): void {
     .action(async (options) => (await import('../commands/folders.ts')).rescan(all(options)));
 
   folders
-    .command('apply-ignore')
-    .description('Stop sharing songs that were shared before an ignore file applied')
-    .addHelpText('after', examples('folders apply-ignore'))
-    .action(async (options) => (await import('../commands/folders.ts')).applyIgnore(all(options)));
-
-  folders
     .command('inbox')
     .description('Choose the music folder for uploads, or show the current one')
     .argument('[dir]', 'Folder for uploads; it is created and shared if necessary', filePath)

@@ -7,7 +7,6 @@ import { confirmHomeFolder } from '../confirm-home.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { commandFor, runHere } from '../output/advice.ts';
-import { heldSongsIn } from '../output/left-out.ts';
 import { lostSongsLines } from '../output/lost-songs.ts';
 import { print } from '../output/print.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
@@ -138,15 +137,6 @@ export async function rescan(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   await client.api('POST /api/folders/rescan');
   print(`Checked the music folders. ${scanningText()}`);
-}
-
-/** Stops sharing the held songs: those that match an ignore file, but stay shared until the user confirms that. */
-export async function applyIgnore(options: FolderOptions): Promise<void> {
-  const client = await Client.local(dataFolder(options));
-  const songs = heldSongsIn(await client.api('GET /api/folders'));
-  if (songs === 0) return print('No songs are waiting for confirmation.');
-  await client.api('POST /api/folders/apply-ignore');
-  print(`Stopped sharing ${plural(songs, 'song')}. No files were deleted.`);
 }
 
 export async function inbox(

@@ -9,14 +9,15 @@ export const shareLeftOutAdvice = (): string => `To share a folder that is left 
 export const newlyLeftOutText = ({ path, reason }: { readonly path: string; readonly reason: string }): string =>
   `stopped sharing ${printable(path)}, which ${reason}. No files were deleted. ${shareLeftOutAdvice()}`;
 
-export const heldSongsIn = (folders: readonly FolderJson[]): number =>
-  folders.reduce((sum, { heldSongs = 0 }) => sum + heldSongs, 0);
-
-export const applyIgnoreAdvice = (): string =>
-  `To stop sharing the songs that match an ignore file, ${runHere('folders apply-ignore')}`;
-
-export const heldSongsText = (songs: number): string =>
-  `still sharing ${plural(songs, 'song')} that an ignore file leaves out; to review and confirm, ${runHere('status --files')}`;
+/** @param folders empty for a caller without the computer's own login, who may not see paths */
+export function ignoredSongsLines(songs: number, folders: readonly FolderJson[]): string[] {
+  const files = folders.flatMap(({ ignoreFiles = [] }) => ignoreFiles);
+  return [
+    `Stopped sharing ${plural(songs, 'song')} because of an ignore file. No files were deleted.`,
+    ...files.map((file) => `  ${printable(file.label)} (${plural(file.songs, 'song')})`),
+    'To share the music again, edit or delete the ignore file',
+  ];
+}
 
 /** The trash doesn't say whose folder it was. After `--data`, a plain command could reach another peer on this
  *  computer, so the advice is then for this one. */

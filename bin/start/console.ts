@@ -38,7 +38,7 @@ import {
 } from './role-lines.ts';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copy-obstacles.ts';
-import { heldSongsText, newlyLeftOutText } from '../output/left-out.ts';
+import { newlyLeftOutText } from '../output/left-out.ts';
 import { lostSongsLines } from '../output/lost-songs.ts';
 import { massDeletionText } from '../output/recovery.ts';
 import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
@@ -210,8 +210,6 @@ export async function peopleConsole(): Promise<Console> {
         case 'lost-songs':
           for (const line of lostSongsLines({ ...(facts as { songs: number; path: string }), canRestore: true })) warn(line);
           return;
-        case 'held-songs':
-          return warn(heldSongsText(facts.songs as number));
         case 'shortfall':
           for (const line of shortfallLines(facts as unknown as ShortfallJson, { peer: self, members: [] })) warn(line);
           return;

@@ -46,7 +46,9 @@ const FoldersSchema = array(
         description: 'Folders inside it that are left out. Adding one shares it.',
       }),
       isInBackup: { ...flag, description: 'Whether it is inside a backup, which is paused while it is shared' },
-      heldSongs: { ...count, description: 'Songs that match an ignore file, but stay shared until that is confirmed' },
+      ignoreFiles: array(object({ label, songs: count }), {
+        description: 'The ignore files in it that withdrew songs at a start in the last 30 days',
+      }),
     },
   ),
 );
@@ -180,11 +182,6 @@ export const computerRoutes = {
   'POST /api/folders/rescan': {
     summary: 'Check the music folders for changes. The scan continues after the response.',
     audience: 'owner',
-    response: OkSchema,
-  },
-  'POST /api/folders/apply-ignore': {
-    summary: 'Stop sharing the songs that match an ignore file and are waiting for confirmation',
-    audience: 'machine',
     response: OkSchema,
   },
   'GET /api/computer': {

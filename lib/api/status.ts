@@ -228,6 +228,10 @@ const CatalogSchema = object(
       description:
         'Music folders on this computer, and folders inside them, that cannot be read. GET /api/files lists the reasons.',
     },
+    ignoredSongs: {
+      ...count,
+      description: 'Songs that ignore files withdrew at a start in the last 30 days. GET /api/folders names the files.',
+    },
     lostSongs: {
       ...count,
       description:

@@ -63,6 +63,7 @@ export const KINDS = {
   'network-trouble': ['warning', 'check-network'],
   unreachable: ['warning', 'advice'],
   'sync-failing': ['warning', 'check-network'],
+  'ignored-songs': ['notice', 'check-folders'],
   copying: ['notice', 'check-copies'],
   leaving: ['notice', 'cancel-leaving'],
   'untrusted-network': ['notice', 'trust-network'],
@@ -118,6 +119,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   unreachable: { member: UnreachableJson };
   'sync-failing': { other: Named; why: string; attempts: number; retryInMs: number };
   'other-version': { other: OtherVersionJson; ownVersion: number };
+  'ignored-songs': Songs;
   copying: Songs;
   leaving: object;
   'untrusted-network': { lan: LanJson };

@@ -73,6 +73,7 @@ function* fileProblems({ peer, members, catalog, copies, copyOnly, verification 
   if (onRetiring > 0) yield { kind: 'files-on-retiring', songs: onRetiring, computer: staying };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
 
+  if (catalog.ignoredSongs) yield { kind: 'ignored-songs', songs: catalog.ignoredSongs };
   for (const { id, name } of notVerifying) yield { kind: 'not-verifying', computer: { id, name } };
 }
 

@@ -29,7 +29,7 @@ export interface StatusFacts {
   readonly copiesDiskMissing: boolean;
   readonly music: Pick<
     OwnMusic,
-    'folderWarnings' | 'lostPlaces' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'
+    'folderWarnings' | 'ignoreNotices' | 'lostPlaces' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'
   >;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
@@ -120,6 +120,7 @@ function catalogStatus({ catalog }: Session, { music }: StatusFacts): StatusJson
     problems,
     unreadableFolders: music.folderWarnings.length,
     lostSongs: music.lostPlaces().reduce((sum, { songs, isAway }) => sum + (isAway ? 0 : songs), 0),
+    ignoredSongs: music.ignoreNotices.reduce((sum, { songs }) => sum + songs, 0),
     rereading,
     otherFiles: music.otherFiles.length,
   };

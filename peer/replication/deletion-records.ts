@@ -30,7 +30,10 @@ import {
   parseHoldingKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import { lookUpStats } from '../../storage/gate/look-up.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import { isAlike } from '../../storage/scanner/folders/file-index.ts';
 import type { Change } from './transaction.ts';
 
 /** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
@@ -72,6 +75,15 @@ function descriptionIn(key: string, value: Value): FileDescription | undefined {
     if (error instanceof PeerError) return undefined;
     throw error;
   }
+}
+
+/** Whether a file that the scanner has dropped was left out rather than deleted. The scanner says so itself, unless a
+ *  crash comes between storing the change and announcing it. */
+export async function isStillOnDisk(key: string, value: Value, files: Pick<FileStore, 'formerOf'>): Promise<boolean> {
+  const payload = parseHoldingKey(key) && descriptionIn(key, value)?.payload;
+  const former = payload && (await files.formerOf(payload));
+  const stats = former && (await lookUpStats(former.path, { group: 'former files' }));
+  return stats !== undefined && isAlike(former, { sizeBytes: stats.size, mtimeMs: stats.mtimeMs });
 }
 
 /** The record for a kept file. It takes the time of its song's latest deletion, because clocks may differ. */

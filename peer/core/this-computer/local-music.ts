@@ -38,6 +38,7 @@ import type { Session } from '../session/session.ts';
 import { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { CacheLocation } from '../settings/cache-location.ts';
 import { DatesAdded } from './date-added.ts';
+import { type IgnoreNotice, IgnoreNotices } from './ignore-notices.ts';
 import { ScanCompletion } from './scan-completion.ts';
 
 /** A rescan with no more files than a few albums is over before a notice would be of use. */
@@ -108,6 +109,7 @@ export class OwnMusic implements MachineMusic {
   /** Resolves when the first pass over the folders has ended, whether or not it succeeded. */
   readonly firstScan: Promise<void> = this.#firstScan.promise;
   readonly #disks: OwnDisks;
+  readonly #ignoreNotices: IgnoreNotices;
 
   constructor(options: OwnMusicOptions) {
     this.#options = options;
@@ -134,6 +136,7 @@ export class OwnMusic implements MachineMusic {
       log,
     };
 
+    this.#ignoreNotices = new IgnoreNotices(data, clock);
     this.#scanner = this.#createScanner();
 
     this.#completion = new ScanCompletion({
@@ -194,7 +197,11 @@ export class OwnMusic implements MachineMusic {
         }),
       onEntrance: (folder) => this.foldersInBackups.check(folder),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
-      onHeld: (songs) => log('held-songs', { songs }),
+      // The songs are withdrawn even if their notice can't be saved.
+      onIgnoredAtStart: (songs) =>
+        this.#ignoreNotices.add(songs).catch((error: unknown) => {
+          log('trouble', { what: 'the notice about an ignore file could not be saved', why: sentenceOf(error) });
+        }),
       onFolderProblems: () => {
         this.#reportUnreadableFolders();
         this.#emitLook(undefined);
@@ -348,13 +355,13 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.excludedFolders;
   }
 
-  /** The songs that stay shared despite an ignore file, until `applyIgnoreFiles` is called. */
-  get heldSongs(): readonly Problem[] {
-    return this.#scanner.heldSongs;
-  }
+  /** The ignore files that recently withdrew songs at a start, and still leave something out. */
+  get ignoreNotices(): readonly IgnoreNotice[] {
+    const { recent } = this.#ignoreNotices;
+    if (recent.length === 0) return recent;
 
-  applyIgnoreFiles(): Promise<void> {
-    return this.#scanner.applyIgnoreFiles();
+    const { ignoreFiles } = this.#scanner;
+    return recent.filter(({ path }) => ignoreFiles.has(path));
   }
 
   /** Tells the scanner that a file or folder goes on purpose, so that its songs count as deleted. */
@@ -431,6 +438,7 @@ export class OwnMusic implements MachineMusic {
     const { session } = this.#options;
     const { catalog } = await session();
     await catalog.loaded;
+    if (!this.#completion.hasPassed) await this.#ignoreNotices.load();
     if (!this.#completion.hasPassed) this.#hadNoSongs = catalog.counts.ownSongs === 0;
     if (!(await this.#scanner.start())) return false;
 

@@ -11,6 +11,7 @@ import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import { causeOf } from '../../../storage/scanner/folders/unreadable-folders.ts';
 import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';
+import type { IgnoreNotice } from './ignore-notices.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Settings } from '../settings/settings.ts';
 import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
@@ -22,12 +23,11 @@ export interface MusicFoldersOptions {
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
   readonly music: Pick<
     OwnMusic,
-    | 'applyIgnoreFiles'
     | 'excludedFolders'
     | 'foldersInBackups'
     | 'folderWarnings'
     | 'giveUp'
-    | 'heldSongs'
+    | 'ignoreNotices'
     | 'lostPlaces'
     | 'reportScan'
     | 'roots'
@@ -59,6 +59,9 @@ function unreadableJson(subfolders: readonly Problem[]): Pick<FolderJson, 'moreU
   return { unreadable, moreUnreadable: subfolders.length - unreadable.length };
 }
 
+const ignoreFilesJson = (notices: readonly IgnoreNotice[]): Pick<FolderJson, 'ignoreFiles'> =>
+  notices.length === 0 ? {} : { ignoreFiles: notices.map(({ path, songs }) => ({ label: displayPath(path), songs })) };
+
 const sharedByParent = (subject: string, parent: string): PeerError =>
   new PeerError('BAD_USAGE', `${subject} shared as part of ${parent}; to stop that, remove that folder`, {
     reason: 'sharedByParent',
@@ -85,12 +88,11 @@ export class MusicFolders {
   }
 
   async list(): Promise<FolderJson[]> {
-    const { folderWarnings, excludedFolders, heldSongs, foldersInBackups } = this.#options.music;
+    const { folderWarnings, excludedFolders, ignoreNotices, foldersInBackups } = this.#options.music;
     const folders = await this.#resolve(this.#paths);
     const innermostFirst = folders.map(({ realPath }) => realPath).sort((a, b) => b.length - a.length);
     const parentOf = (path: string): string | undefined => innermostFirst.find((folder) => isBelow(path, folder));
     const subfolders = folderWarnings.filter(({ path }) => !innermostFirst.includes(path));
-    const heldIn = heldSongs.map(({ path }) => parentOf(path));
     const leftOut = excludedFolders.slice(0, FILE_PROBLEMS_MAX).map(({ path, reason }) => ({
       parent: parentOf(path),
       json: { path, label: displayPath(path), reason },
@@ -103,7 +105,7 @@ export class MusicFolders {
       ...unreadableJson(subfolders.filter((subfolder) => parentOf(subfolder.path) === realPath)),
       leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
       ...(foldersInBackups.has(realPath) && { isInBackup: true }),
-      ...(heldIn.includes(realPath) && { heldSongs: heldIn.filter((parent) => parent === realPath).length }),
+      ...ignoreFilesJson(ignoreNotices.filter(({ path }) => parentOf(path) === realPath)),
     }));
   }
 
@@ -174,11 +176,6 @@ export class MusicFolders {
     await this.#options.music.giveUp(place.path);
     this.#options.onChange();
     return { songs: place.songs };
-  }
-
-  async applyIgnoreFiles(): Promise<void> {
-    await this.#options.music.applyIgnoreFiles();
-    this.#options.onChange();
   }
 
   /** Resolves when the changes have been found. Reading the new files takes longer. */

@@ -40,11 +40,6 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'POST /api/folders/trash-lost': ({ core, body }) => core.folders.trashLost(body.path),
 
-  'POST /api/folders/apply-ignore': async ({ core }) => {
-    await core.folders.applyIgnoreFiles();
-    return { ok: true };
-  },
-
   'GET /api/computer': ({ core }) => core.computer.describe(),
 
   'POST /api/computer': ({ core, body }) => core.computer.change(body),

@@ -14,12 +14,11 @@ import { deviceOf, DISK_AWAY, identityOf, isAudioName, isSkippedName, isUnrespon
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import type { FolderGates } from './folder-gates.ts';
-import type { HeldSongs } from './held-songs.ts';
-import { areSameRules, everythingBy, type IgnoreFile, ignorerOf, type IgnoreRules, problemsOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
-import { ignoredReason, withoutIgnored } from './ignored.ts';
+import { areSameRules, type IgnoreFile, ignorerOf, type IgnoreRules, problemsOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
+import { ignoredBy, withoutIgnored } from './ignored.ts';
 import { isBelow, isWithin } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
-import { exclusionOf, type LeftOut, stampOf } from './left-out.ts';
+import { type Exclusion, exclusionOf, type LeftOut, stampOf } from './left-out.ts';
 import { ListAhead, SIBLINGS_AHEAD } from './list-ahead.ts';
 import { outermostOf, PERMISSION_DENIED } from './unreadable-folders.ts';
 
@@ -58,7 +57,6 @@ export interface FolderLookOptions {
   readonly nested?: readonly string[];
   readonly index: FileIndex;
   readonly folders: KnownFolders;
-  readonly held: HeldSongs;
   readonly stat: StatOf;
   /** Folders to look at, without those below that are known; undefined looks at all. */
   readonly asked: ReadonlySet<string> | undefined;
@@ -100,8 +98,8 @@ const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): b
   files.length + folders.length + deadLinks.length + unreadable.length + leftOut.length === 0;
 
 /** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
-function withoutContent(path: string, listing: Listing, exclusion: string | undefined): Listing {
-  const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
+function withoutContent(path: string, listing: Listing, exclusion: Exclusion | undefined): Listing {
+  const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, ...exclusion }];
   const nothing = { files: [], folders: [], artistFiles: [], unscanned: [], playlists: [], loneSheets: [], deadLinks: [], unreadable: [] };
   return { ...listing, ...nothing, leftOut };
 }
@@ -258,7 +256,6 @@ export class FolderLook {
     const hasOtherPictures = !this.#isFull && !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
     this.#folders.add(place, { files: listing.files, isEmpty: isEmpty(contents.listing), isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, playlists: listing.playlists, artistFiles, guestFiles });
-    this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     if (await this.#deniesEntry(path, listing)) this.#warnOf({ path, reason: PERMISSION_DENIED });
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
@@ -279,34 +276,28 @@ export class FolderLook {
   }
 
   async #sift(path: string, { listing, ignoreFiles }: Contents): Promise<Sifted> {
-    const { roots, nested = [], held, gates } = this.#options;
+    const { roots, nested = [], gates } = this.#options;
     const isNamed = roots.includes(path) || nested.includes(path);
     const inherited = isNamed ? [] : this.#folders.rulesIn(dirname(path));
     const ignorer = isNamed ? undefined : ignorerOf(path, ignoreFiles, inherited);
     const isOnlyAWay = nested.length > 0 && (this.#folders.isExcluded(dirname(path)) || isSkippedName(path));
-    if (!isNamed && (listing.exclusion !== undefined || isOnlyAWay || (ignorer && !this.#hasHeldSongs(path)))) {
+    if (!isNamed && (listing.exclusion !== undefined || isOnlyAWay || ignorer)) {
       // People are pointed at a backup's Music folder, so that its deleted songs stay out.
       if (hasBackupName(path)) {
-        const reason = nested.includes(join(path, MUSIC)) ? undefined : 'is left out because it is part of a backup';
-        return { isExcluded: true, rules: [], listing: withoutContent(join(path, MUSIC), listing, reason) };
+        const exclusion = nested.includes(join(path, MUSIC)) ? undefined : { reason: 'is left out because it is part of a backup' };
+        return { isExcluded: true, rules: [], listing: withoutContent(join(path, MUSIC), listing, exclusion) };
       }
-      const reason = listing.exclusion ?? (ignorer && ignoredReason(path, ignorer));
-      return { isExcluded: true, rules: [], listing: withoutContent(path, listing, reason) };
+      const exclusion = listing.exclusion ?? (ignorer && ignoredBy(ignorer, path));
+      return { isExcluded: true, rules: [], listing: withoutContent(path, listing, exclusion) };
     }
     this.#problems.push(...problemsOf(ignoreFiles));
-    const rules = ignorer ? everythingBy(ignorer) : rulesWith(ignoreFiles, inherited);
+    const rules = rulesWith(ignoreFiles, inherited);
     const tops = [...roots, ...nested].filter((top) => isBelow(path, top));
     const depth = isNamed ? 0 : Math.min(...tops.map((top) => path.slice(top.length).split(sep).filter(Boolean).length));
     if (depth > FOLDER_DEPTH_MAX) return { isExcluded: false, rules, listing: tooDeep(path, listing, { isLast: depth >= WALK_DEPTH_MAX }) };
-    const rest = withoutIgnored(path, listing, rules, held);
+    const rest = withoutIgnored(path, listing, rules);
     const hidden = await hiddenMusicIn(path, listing.hidden, { nested, gates });
     return { isExcluded: false, rules, listing: { ...rest, leftOut: [...rest.leftOut, ...hidden] } };
-  }
-
-  #hasHeldSongs(folder: string): boolean {
-    const { index, held, nested = [] } = this.#options;
-    const named = new Set(nested.filter((path) => isBelow(path, folder)));
-    return index.folders([folder]).some((each) => !isWithin(each, named) && index.filesIn(each).some((path) => held.holds(path)));
   }
 
   /** Adds the subfolders that lead to a folder that is shared by name. */

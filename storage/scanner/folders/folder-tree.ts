@@ -10,7 +10,6 @@ import type { FileIndex } from './file-index.ts';
 import type { FolderGates } from './folder-gates.ts';
 import { type Findings, FolderLook, type FoundFolder, isBelow, isWithin, placesOf } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, reasonOf, type StatOf, statOf } from './folder.ts';
-import { HeldSongs } from './held-songs.ts';
 import { KnownFolders } from './known-folders.ts';
 import { LookSigns } from './look-signs.ts';
 import { type Judgement, MissingFiles } from './missing-files.ts';
@@ -34,8 +33,6 @@ export interface FolderTreeOptions {
   readonly gates?: FolderGates;
   readonly closing?: AbortSignal;
   readonly index: FileIndex;
-  /** Carries over from an earlier tree. */
-  readonly held?: HeldSongs;
   readonly stat?: StatOf;
   /** Skips files that seem to be stored only in the cloud. */
   readonly skipsPlaceholders?: boolean;
@@ -59,7 +56,6 @@ export class FolderTree {
   readonly #options: FolderTreeOptions;
   readonly #stat: StatOf;
   readonly #folders: KnownFolders;
-  readonly #held: HeldSongs;
   readonly #signs: LookSigns;
   readonly #missingFiles: MissingFiles;
 
@@ -67,7 +63,6 @@ export class FolderTree {
     this.#options = options;
     this.#stat = options.stat ?? statOf;
     this.#folders = new KnownFolders(this.#stat);
-    this.#held = options.held ?? new HeldSongs(options.index);
     this.#signs = options.signs ?? new LookSigns();
     this.#missingFiles = new MissingFiles({ ...options, folders: this.#folders });
   }
@@ -137,7 +132,6 @@ export class FolderTree {
       ...this.#options,
       stat: this.#stat,
       folders: this.#folders,
-      held: this.#held,
       asked,
       onFolder: (folder) => {
         if (folder.isTreeTop) this.#missingFiles.addPlace(folder.path, { isLink: folder.isLink === true });

@@ -14,7 +14,7 @@ import { isAudioExtension } from '../formats/formats.ts';
 import { SIGNATURE_BYTES, unsupportedFormatOf } from '../formats/unsupported.ts';
 import { DISC } from '../tags/path-words.ts';
 import { type ArtistFile, artistFilesIn } from './artist-files.ts';
-import { conflictOriginalOf, exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
+import { conflictOriginalOf, type Exclusion, exclusionOf, filesLeftOut, type LeftOut, stubbedNameOf } from './left-out.ts';
 
 /**
  * Folders in which systems keep deleted files, old versions and indexes. Each name is exactly what the system writes, because
@@ -106,7 +106,7 @@ export interface Listing {
   /** Conflict copies and stubs, which are not among `files`. */
   readonly leftOut: readonly LeftOut[];
   /** Why the whole folder is left out, unless it is shared by name. */
-  readonly exclusion: string | undefined;
+  readonly exclusion: Exclusion | undefined;
   /** The names of its ignore files, which have not been applied. */
   readonly ignoreFiles: readonly string[];
   /** The audio files, folders and links whose names begin with a dot. */

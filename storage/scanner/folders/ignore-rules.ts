@@ -95,9 +95,6 @@ export const problemsOf = (files: readonly IgnoreFile[]): Problem[] =>
 export const rulesWith = (own: readonly IgnoreFile[], inherited: IgnoreRules): IgnoreRules =>
   own.length === 0 ? inherited : [...own.filter(({ ignoresAll }) => !ignoresAll), ...inherited];
 
-/** The rules inside a folder that this file leaves out. */
-export const everythingBy = (file: IgnoreFile): IgnoreRules => [{ ...file, text: '*', patterns: compile(['*']) }];
-
 export const areSameRules = (a: IgnoreRules, b: IgnoreRules): boolean =>
   a.length === b.length &&
   a.every(({ folder, name, text }, i) => folder === b[i]!.folder && name === b[i]!.name && text === b[i]!.text);

@@ -1,36 +1,38 @@
 // Applies ignore files to the listing of a folder.
 import { basename, join } from 'node:path';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
-import type { Listing } from './folder.ts';
-import type { HeldSongs } from './held-songs.ts';
+import { isAudioName, type Listing, type Problem } from './folder.ts';
 import { type IgnoreFile, type IgnoreRules, matcherIn } from './ignore-rules.ts';
-import type { LeftOut } from './left-out.ts';
+import type { Exclusion, LeftOut } from './left-out.ts';
 
-const pathOf = ({ folder, name }: IgnoreFile): string => displayPath(join(folder, name));
+/** Why an ignore file leaves out a file or folder. */
+export function ignoredBy({ folder, name }: IgnoreFile, path: string): Exclusion {
+  const ignoreFile = join(folder, name);
+  const cause = folder === path ? `contains an ${name} file` : `matches ${displayPath(ignoreFile)}`;
+  return { reason: `is left out because it ${cause}`, ignoreFile };
+}
 
-export const ignoredReason = (path: string, by: IgnoreFile): string =>
-  by.folder === path
-    ? `is left out because it contains an ${by.name} file`
-    : `is left out because it matches ${pathOf(by)}`;
-
-/** Moves the files that match to `leftOut`, the list of what isn't shared. A held song, which stays shared until the
- *  owner confirms (held-songs.ts), is named there too, but stays among the files. */
-export function withoutIgnored(folder: string, listing: Listing, rules: IgnoreRules, held: HeldSongs): Listing {
+/** Moves the files that match to `leftOut`, the list of what isn't shared. */
+export function withoutIgnored(folder: string, listing: Listing, rules: IgnoreRules): Listing {
   if (rules.length === 0) return listing;
   const match = matcherIn(folder, rules);
-  const leftOut: LeftOut[] = [...listing.leftOut];
-  const files = new Set(listing.files.map(({ path }) => path));
-  // A song that can't be read at the moment is still shared, so it has to be held too.
-  const away = [...listing.unreadable, ...leftOut.filter(({ kind }) => kind === 'stub')];
-  for (const { path } of [...listing.files, ...away]) {
-    const by = match(basename(path));
-    if (by === undefined) continue;
-    if (held.holds(path))
-      leftOut.push({ kind: 'held', path, reason: `matches ${pathOf(by)}, but is still shared until you confirm` });
-    else if (files.delete(path)) leftOut.push({ kind: 'file', path, reason: ignoredReason(path, by) });
-  }
 
-  const unscanned = listing.unscanned.filter((name) => match(name) === undefined);
-  const playlists = listing.playlists.filter((name) => match(name) === undefined);
-  return { ...listing, unscanned, playlists, files: listing.files.filter(({ path }) => files.has(path)), leftOut };
+  // A song whose file can't be read at the moment would stay shared, so the rules apply to it too.
+  const stubs = listing.leftOut.filter(({ kind }) => kind === 'stub');
+  const unreadable = listing.unreadable.filter(({ path }) => isAudioName(path));
+  const ignored = [...listing.files, ...stubs, ...unreadable].flatMap(({ path }): LeftOut | [] => {
+    const file = match(basename(path));
+    return file ? { kind: 'file', path, ...ignoredBy(file, path) } : [];
+  });
+
+  const paths = new Set(ignored.map(({ path }) => path));
+  const isWanted = ({ path }: Pick<Problem, 'path'>): boolean => !paths.has(path);
+  return {
+    ...listing,
+    files: listing.files.filter(isWanted),
+    unreadable: listing.unreadable.filter(isWanted),
+    leftOut: [...listing.leftOut.filter(isWanted), ...ignored],
+    unscanned: listing.unscanned.filter((name) => match(name) === undefined),
+    playlists: listing.playlists.filter((name) => match(name) === undefined),
+  };
 }

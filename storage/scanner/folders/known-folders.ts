@@ -31,7 +31,7 @@ export class KnownFolders {
   /** Folders that are watched although their files are not shared. */
   readonly #excluded = new Set<string>();
   readonly #empty = new Set<string>();
-  /** The audio that a rule excludes, by the folder whose listing showed it. Held songs among it are still shared. */
+  /** The audio that a rule excludes, by the folder whose listing showed it. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   /** `Listing.unscanned` of each folder. */
   readonly unscanned = new Map<string, readonly string[]>();

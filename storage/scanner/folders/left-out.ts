@@ -2,13 +2,17 @@
 // with a .nomedia file, and the conflict copies and stubs of sync programs. They depend only on the files.
 import { basename, dirname, extname, join } from 'node:path';
 
-export interface LeftOut {
-  /** A held song is still shared; see held-songs.ts. */
-  readonly kind: 'folder' | 'file' | 'stub' | 'held';
+export interface Exclusion {
+  /** Continues a sentence that begins with the path of what is left out. */
+  readonly reason: string;
+  /** The path of the ignore file that is the cause, if one is. */
+  readonly ignoreFile?: string;
+}
+
+export interface LeftOut extends Exclusion {
+  readonly kind: 'folder' | 'file' | 'stub';
   /** For a stub, the path of the file that it stands for. */
   readonly path: string;
-  /** Continues a sentence that begins with the path. */
-  readonly reason: string;
   /** For a folder that is too deep, the stamps of its files. */
   readonly stamps?: readonly string[];
 }
@@ -32,14 +36,14 @@ const NOT_MUSIC: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Why a folder and everything below it is left out, unless it is shared by name. */
-export function exclusionOf(folder: string, entries: readonly { readonly name: string }[]): string | undefined {
+export function exclusionOf(folder: string, entries: readonly { readonly name: string }[]): Exclusion | undefined {
   const program = PROJECTS.get(extname(folder));
-  if (program) return `is left out because it is a ${program} project`;
+  if (program) return { reason: `is left out because it is a ${program} project` };
   const content = NOT_MUSIC.get(basename(folder, '.localized'));
-  if (content && APPLE_MEDIA.test(dirname(folder))) return `is left out because it contains ${content}`;
+  if (content && APPLE_MEDIA.test(dirname(folder))) return { reason: `is left out because it contains ${content}` };
   // Android writes into .nomedia files, so their content means nothing.
-  if (entries.some(({ name }) => name === '.nomedia')) return 'is left out because it contains a .nomedia file';
-  return undefined;
+  if (!entries.some(({ name }) => name === '.nomedia')) return undefined;
+  return { reason: 'is left out because it contains a .nomedia file', ignoreFile: join(folder, '.nomedia') };
 }
 
 /** What Syncthing and ownCloud add to a name, and then what Dropbox and Nextcloud add. */

@@ -34,7 +34,8 @@ const EMPTY: Listing = {
 
 export function packListing(listing: Listing): PackedListing {
   const rest: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(listing)) if (name !== 'files' && value?.length) rest[name] = value;
+  for (const [name, value] of Object.entries(listing))
+    if (name !== 'files' && value && value.length !== 0) rest[name] = value;
 
   const { files } = listing;
   const { disk = '', companionStamp, sheetStamp } = files[0] ?? {};

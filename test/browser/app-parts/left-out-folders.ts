@@ -1,5 +1,5 @@
 // Folders that are left out of a music folder.
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
@@ -27,7 +27,7 @@ appTest('a folder that is left out is announced, and can be shared in the settin
   t.strictSame(peer.core.folders.paths, [folders.music, lessons]);
 });
 
-appTest('songs that match an ignore file at startup stay until that is confirmed in the settings', async (t, watch) => {
+appTest('House names an ignore file that withdrew songs at a start', async (t, watch) => {
   const folders = await home(t);
   await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
   await writeFile(join(folders.music, 'Scales.wav'), wav({ seconds: 2 }));
@@ -35,14 +35,13 @@ appTest('songs that match an ignore file at startup stay until that is confirmed
   await writeFile(join(folders.music, '.ndignore'), 'Scales*');
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
-  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
-  await page.getByText('hall shares 2 songs').waitFor();
+  const page = await watch.visit(`${peer.httpUrl}/house`, { loginLink: peer.loginLink() });
+  const notice = page.getByText('hall stopped sharing 1 song because of an ignore file');
+  await notice.getByText(join(folders.music, '.ndignore')).waitFor();
 
-  await page.getByRole('button', { name: 'Stop sharing' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Stop sharing' }).click();
-  await page.getByText('hall shares 1 song').waitFor();
-  await page.getByText('Still sharing 1 song').waitFor({ state: 'detached' });
-  t.pass('the song and the question are gone');
+  await rm(join(folders.music, '.ndignore'));
+  await notice.waitFor({ state: 'detached' });
+  t.pass('the notice goes with the ignore file');
 });
 
 appTest('the songs of a removed music folder are called no longer shared', async (t, watch) => {

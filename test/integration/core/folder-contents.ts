@@ -188,34 +188,27 @@ t.test(
   },
 );
 
-t.test(
-  'after an upgrade, patterns remove shared songs only once that is confirmed',
-  { skip: releasedMissing() },
-  async (t) => {
-    const folders = await home(t);
-    for (const name of ['sorted/Kept', 'unsorted/Rough', 'Lessons/Scales', '.45 Express/Live/Caboose'])
-      await put(folders, `${name}.flac`, song(name.split('/').at(-1)!, { album: 'Old' }));
-    await put(folders, '.mpdignore', 'unsorted\n');
-    await put(folders, 'Lessons/.ndignore', Buffer.from('\ufeff\r\n', 'utf16le'));
-    const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-    const old = await startProgram(t, releasedProgram(FOURTH), [folders.music, '--data', folders.data, ...network]);
-    await new Listener(old.http, folders).album('Old', 3);
-    await old.stop();
+t.test('after an upgrade, patterns withdraw shared songs at once', { skip: releasedMissing() }, async (t) => {
+  const folders = await home(t);
+  for (const name of ['sorted/Kept', 'unsorted/Rough', 'Lessons/Scales', '.45 Express/Live/Caboose'])
+    await put(folders, `${name}.flac`, song(name.split('/').at(-1)!, { album: 'Old' }));
+  await put(folders, '.mpdignore', 'unsorted\n');
+  await put(folders, 'Lessons/.ndignore', Buffer.from('\ufeff\r\n', 'utf16le'));
+  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+  const old = await startProgram(t, releasedProgram(FOURTH), [folders.music, '--data', folders.data, ...network]);
+  await new Listener(old.http, folders).album('Old', 3);
+  await old.stop();
 
-    const attic = await computer(t, 'attic', folders);
-    t.strictSame(await titlesOf(attic), ['Kept', 'Rough', 'Scales']);
-    t.equal((await attic.peer.core.status()).trash?.songs, 0);
-    t.ok(attic.events.some(({ event, songs }) => event === 'held-songs' && songs === 2));
-    const { stdout } = await attic.run('status', '--files');
-    t.match(stdout, `Rough.flac: matches ${join(attic.music, '.mpdignore')}, but is still shared`);
-    t.match(stdout, '.45 Express: is left out because its name begins with a dot');
-    for (const command of ['folders apply-ignore', 'folders add DIR']) t.match(stdout, command);
+  const attic = await computer(t, 'attic', folders);
+  t.strictSame(await titlesOf(attic), ['Kept']);
+  const { stdout } = await attic.run('status', '--files');
+  t.match(stdout, `unsorted: is left out because it matches ${join(attic.music, '.mpdignore')}`);
+  t.match(stdout, '.45 Express: is left out because its name begins with a dot');
+  t.match(stdout, 'folders add DIR');
 
-    t.match((await attic.run('folders', 'apply-ignore')).stdout, 'Stopped sharing 2 songs');
-    await attic.run('folders', 'add', join(attic.music, '.45 Express'));
-    await eventually(() => titlesOf(attic), ['Caboose', 'Kept']);
-    await eventually(async () => (await attic.peer.core.status()).trash?.leftOut?.songs, 2);
-    t.match(await attic.run('folders', 'add', join(attic.music, 'unsorted')), { code: 0 });
-    await eventually(() => titlesOf(attic), ['Caboose', 'Kept', 'Rough']);
-  },
-);
+  await attic.run('folders', 'add', join(attic.music, '.45 Express'));
+  await eventually(() => titlesOf(attic), ['Caboose', 'Kept']);
+  await eventually(async () => (await attic.peer.core.status()).trash?.leftOut?.songs, 2);
+  t.match(await attic.run('folders', 'add', join(attic.music, 'unsorted')), { code: 0 });
+  await eventually(() => titlesOf(attic), ['Caboose', 'Kept', 'Rough']);
+});

@@ -98,7 +98,6 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/folders/lost': ['machine'],
   'POST /api/folders/trash-lost': ['machine', DRY],
   'POST /api/folders/rescan': ['owner'],
-  'POST /api/folders/apply-ignore': ['machine'],
   'GET /api/computer': ['owner'],
   'POST /api/computer': ['owner', DRY],
   'POST /api/diagnostics/access': ['machine'],

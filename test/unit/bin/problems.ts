@@ -110,6 +110,7 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
     /!can't sync with a: timeout/,
   ],
   'other-version': [{ network: { otherVersions: [{ address: '10.0.0.7', version: 9 }] } }, /protocol version 9/],
+  'ignored-songs': [{ catalog: { ignoredSongs: 2 } }, /Stopped sharing 2 songs because of an ignore file/],
   copying: [unsafe({ toDo: 3 }), / 3 songs are being copied/],
   leaving: [{ peer: { ...STATUS.peer, leaving: true } }, /retire --cancel/],
   'untrusted-network': [{ network: { lans: [LAN] } }, /trust --interface eth0/],

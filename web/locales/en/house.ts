@@ -113,6 +113,8 @@ export const attention = {
     `${name} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(folders)}.`,
   lostSongs: (name: string, songs: number): string => `${songsAre(songs)} missing from ${name}.`,
   lostSongsMore: 'Restore the music, or move it to the trash if you deleted it.',
+  ignoredSongs: (name: string, songs: number): string =>
+    `${name} stopped sharing ${common.songs(songs)} because of an ignore file. To undo this, edit or delete it.`,
   ifGone: 'If the music is gone for good, restore it from its copies on a computer’s page.',
   checkFolders: 'Check folders',
   damaged: (name: string): string => `${name} has damaged or unreadable music files.`,

@@ -101,7 +101,6 @@ export const folders = {
     plural(count, { one: '1 folder is left out', other: `${number(count)} folders are left out` }),
   newlyLeftOut: (songs: number): string =>
     `Stopped sharing ${common.songs(songs)}. No files were deleted. To undo this, review your [music folders].`,
-  held: (songs: number): string => `Still sharing ${common.songs(songs)} that an ignore file leaves out.`,
   lost: (songs: number): string => `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} missing`,
   lostMore: 'Missing songs stay in your library, and their copies are kept.',
   restoreLost: 'Restore',
@@ -110,9 +109,6 @@ export const folders = {
   trashLostTitle: 'Move the missing songs to the trash?',
   trashLostMore: (folder: string): string =>
     `The songs that are missing from ${folder} will leave your library. Their copies will be deleted after 30 days.`,
-  applyIgnore: 'Stop sharing',
-  applyIgnoreTitle: 'Stop sharing these songs?',
-  applyIgnoreMore: 'Songs that aren’t in another music folder will go to the trash. Your files won’t be deleted.',
   share: 'Share',
   shareTitle: 'Share this folder?',
   shareMore: (folder: string): string => `Everyone who uses your library will be able to play the audio in ${folder}.`,

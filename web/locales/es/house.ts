@@ -105,6 +105,8 @@ export const attention: Texts['attention'] = {
     `${name} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(folders)}.`,
   lostSongs: (name, songs) => `${plural(songs, { one: 'Falta', other: 'Faltan' })} ${common.songs(songs)} en ${name}.`,
   lostSongsMore: 'Restaura la música o, si la has eliminado tú, muévela a la papelera.',
+  ignoredSongs: (name, songs) =>
+    `${name} ha dejado de compartir ${common.songs(songs)} por un archivo de exclusión. Para deshacerlo, edítalo o elimínalo.`,
   ifGone: 'Si la música se ha perdido, restáurala desde sus copias en la página de un ordenador.',
   checkFolders: 'Revisar carpetas',
   damaged: (name) => `${name} tiene archivos de música dañados o ilegibles.`,

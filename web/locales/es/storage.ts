@@ -107,7 +107,6 @@ export const folders: Texts['folders'] = {
   leftOut: (count) => plural(count, { one: '1 carpeta excluida', other: `${number(count)} carpetas excluidas` }),
   newlyLeftOut: (songs) =>
     `Has dejado de compartir ${common.songs(songs)}. No se ha eliminado ningún archivo. Para deshacerlo, revisa tus [carpetas de música].`,
-  held: (songs) => `Sigues compartiendo ${common.songs(songs)} que un archivo de exclusión deja fuera.`,
   lost: (songs) => `${plural(songs, { one: 'Falta', other: 'Faltan' })} ${common.songs(songs)}`,
   lostMore: 'Las canciones que faltan siguen en tu biblioteca, y sus copias se conservan.',
   restoreLost: 'Restaurar',
@@ -116,10 +115,6 @@ export const folders: Texts['folders'] = {
   trashLostTitle: '¿Mover a la papelera las canciones que faltan?',
   trashLostMore: (folder) =>
     `Las canciones que faltan en ${folder} saldrán de tu biblioteca. Sus copias se eliminarán a los 30 días.`,
-  applyIgnore: 'Dejar de compartir',
-  applyIgnoreTitle: '¿Dejar de compartir estas canciones?',
-  applyIgnoreMore:
-    'Las canciones que no estén en otra carpeta de música irán a la papelera. Tus archivos no se eliminarán.',
   share: 'Compartir',
   shareTitle: '¿Compartir esta carpeta?',
   shareMore: (folder) => `Todas las personas que usan tu biblioteca podrán reproducir el audio de ${folder}.`,

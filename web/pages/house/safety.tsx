@@ -4,6 +4,7 @@ import type { StatusJson } from '../../../lib/api/status.ts';
 import { type Headline, headlineOf } from '../../../lib/problems/problems.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, session } from '../../api/session.ts';
+import { useQueryHere } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { attention, folders, house as words, restore } from '../../locales/later-texts.ts';
@@ -15,6 +16,17 @@ import { reliesOn } from '../../widgets/protection.tsx';
 import { RestoreCard } from '../../widgets/restore/restore-card.tsx';
 
 const dismissLibraries = (): void => void api('POST /api/missing-libraries/dismiss').catch(showError);
+
+/** Needs the computer's own login, because paths are private. */
+function IgnoreFiles(): VNode[] {
+  const { value = [] } = useQueryHere('GET /api/folders', {}, ['scan']).value;
+  const labels = value.flatMap(({ ignoreFiles = [] }) => ignoreFiles.map(({ label }) => label));
+  return labels.map((label) => (
+    <b key={label} class="ignore-file">
+      {label}
+    </b>
+  ));
+}
 
 export function Safety({ now }: { readonly now: StatusJson }): VNode {
   const backups = useRestoreDisks();
@@ -44,7 +56,10 @@ export function Safety({ now }: { readonly now: StatusJson }): VNode {
         <ul class="attention" aria-label={attention.title}>
           {problems.value.map((problem) => (
             <li key={sentencesOf(problem)[0]} data-severity={problem.severity}>
-              <p dir="auto">{sentencesOf(problem).join(' ')}</p>
+              <p dir="auto">
+                {sentencesOf(problem).join(' ')}
+                {problem.kind === 'ignored-songs' && session.value?.machine && <IgnoreFiles />}
+              </p>
               {!isGuest.value && <RemedyButton problem={problem} />}
               {!isGuest.value && problem.kind === 'missing-libraries' && (
                 <Button onClick={dismissLibraries}>{restore.dismiss}</Button>

@@ -33,6 +33,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     one.canRestore && words.ifGone,
   ],
   'lost-songs': ({ computer, songs }) => [words.lostSongs(computer.name, songs), words.lostSongsMore],
+  'ignored-songs': ({ computer, songs }) => [words.ignoredSongs(computer.name, songs)],
   'damaged-files': ({ computer }) => [words.damaged(computer.name)],
   'unreadable-files': ({ computer }) => [words.damaged(computer.name)],
   'copy-only': ({ songs }) => [words.copyOnly(songs)],

@@ -1,5 +1,5 @@
-// Patterns in ignore files, the songs that wait for confirmation, and music behind names that begin with a dot.
-import { rm, symlink } from 'node:fs/promises';
+// Patterns in ignore files, the songs that they withdraw, and music behind names that begin with a dot.
+import { rename, rm, symlink } from 'node:fs/promises';
 import { relative } from 'node:path';
 import t, { type Test } from 'tap';
 import { DOT_FOLDER_LISTINGS_MAX, IGNORE_FILE_BYTES_MAX } from '../../../../lib/limits.ts';
@@ -7,7 +7,7 @@ import { systemClock } from '../../../../lib/time.ts';
 import { Places } from '../../../../peer/features/uploads/places.ts';
 import { ENTRIES_WITHOUT_WORKER } from '../../../../storage/scanner/folders/folder-lister.ts';
 import { isSharedWith } from '../../../../storage/scanner/folders/is-shared.ts';
-import { Scanner } from '../../../../storage/scanner/scanner.ts';
+import { Scanner, type ScannerOptions } from '../../../../storage/scanner/scanner.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
@@ -130,8 +130,16 @@ async function sharedBefore(t: Test) {
   const add = (name: string): Promise<void> => put(name, wav({ seconds: name.length / 100 }));
   for (const name of all) await add(name);
   const files = new MemoryFileStore();
+  const nameOf = (path: string): string => relative(root, path).replaceAll('\\', '/');
+  const withdrawn: string[] = [];
+  const notices: string[] = [];
+  const listener: Pick<ScannerOptions, 'onChanged' | 'onFound' | 'onIgnoredAtStart' | 'onLost'> = {
+    onFound() {},
+    onChanged() {},
+    onLost: ({ path }, cause) => void withdrawn.push(`${nameOf(path)} ${cause?.isLeftOut ? 'left out' : 'deleted'}`),
+    onIgnoredAtStart: async (songs) => songs.forEach((count, path) => notices.push(`${nameOf(path)} ${count}`)),
+  };
   const start = async (...nested: string[]): Promise<Scanner> => {
-    const listener = { onFound() {}, onChanged() {}, onLost() {} };
     const scanner = new Scanner({ folders: [root, ...nested.map(at)], files, clock: systemClock, ...listener });
     t.teardown(() => scanner.close());
     await scanner.start();
@@ -139,39 +147,41 @@ async function sharedBefore(t: Test) {
   };
   await (await start()).close();
   await put('.ndignore', 'unsorted\nb.wav');
-  const shared = (): string[] =>
-    [...files.files.keys()].map((path) => relative(root, path).replaceAll('\\', '/')).sort();
-  return { root, at, put, add, all, start, shared };
+  const shared = (): string[] => [...files.files.keys()].map(nameOf).sort();
+  return { root, at, put, add, start, shared, withdrawn, notices };
 }
 
-t.test('songs that match at startup stay until that is confirmed, and new ones stay out', async (t) => {
-  const { root, at, put, add, all, start, shared } = await sharedBefore(t);
+t.test('an ignore file applies at the start, also to a song that is in the cloud, and is reported once', async (t) => {
+  const { root, at, put, add, start, shared, withdrawn, notices } = await sharedBefore(t);
   await add('unsorted/deep/new.wav');
-  await rm(at('unsorted/good/d.wav'));
-  await put('unsorted/good/.d.wav.icloud');
+  await rm(at('b.wav'));
+  await put('.b.wav.icloud');
   await (await start()).close();
+  t.strictSame(shared(), ['a.wav']);
+  t.strictSame(withdrawn.sort(), ['b.wav left out', 'unsorted/deep/c.wav left out', 'unsorted/good/d.wav left out']);
+
   const scanner = await start();
-  t.strictSame([shared(), scanner.heldSongs.length], [all, 3], 'also after a second start');
-  for (const text of ['other', 'unsorted\nb.wav\na.wav']) {
-    await put('.ndignore', text);
-    await scanner.setFolders([root]);
-  }
-  t.strictSame(
-    all.filter((name) => !shared().includes(name)),
-    ['a.wav'],
-    'an edit applies at once, but only to other songs',
-  );
-  await scanner.applyIgnoreFiles();
-  t.strictSame([shared(), scanner.heldSongs], [[], []]);
-  await scanner.close();
-  t.strictSame((await start()).heldSongs, []);
+  await put('.ndignore', '*.wav');
+  await scanner.setFolders([root]);
+  t.strictSame([shared(), notices], [[], ['.ndignore 3']], 'an edit while it runs needs no notice');
 });
 
-t.test('sharing a folder by name keeps its songs, and removing it needs no other confirmation', async (t) => {
-  const { root, at, all, start, shared } = await sharedBefore(t);
+t.test('an ignore file on a disk that is connected after the start is reported too', async (t) => {
+  const { root, put, start, shared, notices } = await sharedBefore(t);
+  await put('.ndignore', 'b.wav');
+  await put('unsorted/deep/.nomedia');
+  await rename(root, `${root}.away`);
   const scanner = await start();
-  await scanner.setFolders([root, at('unsorted/good')]);
-  t.strictSame([shared(), scanner.heldSongs.length], [all, 2]);
+  await rename(`${root}.away`, root);
   await scanner.setFolders([root]);
-  t.strictSame(shared(), all.slice(0, 3));
+  t.strictSame(shared(), ['a.wav', 'unsorted/good/d.wav']);
+  t.strictSame(notices.sort(), ['.ndignore 1', 'unsorted/deep/.nomedia 1']);
+});
+
+t.test('sharing a folder by name keeps its songs until it is removed', async (t) => {
+  const { root, start, shared, notices } = await sharedBefore(t);
+  const scanner = await start('unsorted/good');
+  t.strictSame(shared(), ['a.wav', 'unsorted/good/d.wav']);
+  await scanner.setFolders([root]);
+  t.strictSame([shared(), notices], [['a.wav'], ['.ndignore 2']]);
 });

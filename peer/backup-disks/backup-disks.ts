@@ -381,6 +381,12 @@ export class BackupDisks extends EventEmitter<Events> {
     );
     shutdown.addFirst(catalog.onChange(() => this.#invalidateReports()));
 
+    // A song that a disk has is announced anyway, so the catalog doesn't change when it enters or leaves the cache.
+    const cacheChanged = (payload: PayloadId): void => {
+      if (this.reports.has(payload)) this.#invalidateReports();
+    };
+    shutdown.addFirst(this.#options.cache.chunks.listen({ completed: cacheChanged, lost: cacheChanged }));
+
     storedNames.addKeeper({
       changed: audioChanged,
       reviewAll: () => this.#reviewAll(),

@@ -9,6 +9,7 @@ import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, WallClock } from '../../lib/time.ts';
 import { isInMusic, isTagsOnly } from '../../storage/backup-disk/entry.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Database } from '../../storage/database.ts';
 import type { Disk } from '../../storage/disks/disk.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -22,7 +23,7 @@ import type { Members } from '../members/members.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
 import { type DiskReport, NO_REPORT } from './disk-record.ts';
 import { Inventories, whileAway } from './inventory.ts';
-import type { KnownDisks } from './known-disks.ts';
+import type { HouseDisk, KnownDisks } from './known-disks.ts';
 import { separationOf } from './separation.ts';
 import type { SharedBackups } from './shared-backups.ts';
 import { TimeLeft } from '../../lib/time-left.ts';
@@ -36,7 +37,8 @@ export interface DiskReportsOptions {
   readonly shared: Pick<SharedBackups, 'sharersOf'>;
   readonly userData: UserDataStates;
   readonly isOnlyComputer: () => boolean;
-  readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'isForgotten' | 'leaves' | 'library'>;
+  readonly cache: { readonly chunks: Pick<ChunkCache, 'complete'> };
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
   readonly places: Pick<Places, 'computers' | 'measured' | 'recent' | 'seenAt'>;
   readonly connected: ReadonlyMap<string, ConnectedDisk>;
@@ -88,7 +90,7 @@ export class DiskReports {
     const ofOtherHouses = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
     const disks = [...known.all, ...ofOtherHouses.map((disk) => ({ ...disk, computer: self, report: NO_REPORT }))];
     const described = disks
-      .filter(({ isForgotten }) => !isForgotten)
+      .filter((disk) => !disk.isForgotten && !this.#wentWithComputer(disk))
       .map(({ id, name, withData, computer, report }): DiskJson & DiskReport => {
         const base = { id, name, withData, computer: { id: computer, name: members.nameOf(computer) } };
         return { ...base, ...(computer === self ? this.of(id) : this.#reportFrom(computer, report)) };
@@ -99,6 +101,12 @@ export class DiskReports {
     // User data is saved nowhere else if no disk gets it, nor a moved cache, nor another computer.
     const isNowhere = described.every((disk) => disk.userData === 'off') && !userData.isBesideCache && isOnlyComputer();
     return isNowhere ? described.map((disk) => ({ ...disk, userData: 'nowhere' })) : described;
+  }
+
+  /** Whether a disk was last on a computer that has been forgotten. It is still recognised if it is plugged in here. */
+  #wentWithComputer({ computer }: Pick<HouseDisk, 'computer'>): boolean {
+    const { catalog, members } = this.#options;
+    return !members.isOnline(computer) && catalog.isForgotten(computer);
   }
 
   /** Brings another computer's last report up to date. Its disk counts as unplugged while it is offline. */
@@ -321,10 +329,15 @@ export class DiskReports {
 
   /** Counts the songs on a disk of which no remaining computer has an original or a copy. */
   #countStranded(id: string, { holders }: Library): number {
-    const { self, catalog, connected } = this.#options;
+    const { self, catalog, cache, connected } = this.#options;
     const stays = (peer: PeerId): boolean => !catalog.leaves(peer);
     // This computer announces the songs of a connected disk as its own copies.
-    const mayBeThisDisk = (peer: PeerId): boolean => peer === self && connected.has(id);
+    const otherDisks = [...connected.keys()].filter((other) => other !== id);
+    const isThisDisk = (peer: PeerId, payload: PayloadId): boolean =>
+      peer === self &&
+      connected.has(id) &&
+      !cache.chunks.complete(payload) &&
+      !otherDisks.some((other) => this.inventories.get(other)?.payloads.has(payload));
 
     let stranded = 0;
     for (const payload of (this.inventories.get(id)?.payloads ?? []) as Iterable<PayloadId>) {
@@ -333,7 +346,7 @@ export class DiskReports {
       const hasOriginal = files.some(({ origin, forgotten }) => !forgotten && stays(origin));
       if (isDeletedOrUnknown || hasOriginal) continue;
 
-      const hasCopy = holders.copiesOf(payload).some(({ peer }) => stays(peer) && !mayBeThisDisk(peer));
+      const hasCopy = holders.copiesOf(payload).some(({ peer }) => stays(peer) && !isThisDisk(peer, payload));
       if (!hasCopy) stranded += 1;
     }
     return stranded;

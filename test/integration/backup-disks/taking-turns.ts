@@ -233,3 +233,20 @@ t.test('only a disk that was still connected is reported as waiting for its offl
     ['unplugged', false],
   ]);
 });
+
+t.test("a forgotten computer's disk is no longer listed, until it is plugged in elsewhere", async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t);
+  const media = (await home(t)).music;
+  const listDrives = async (): Promise<string[]> => (await readdir(media)).map((name) => join(media, name));
+  const desk = await withMusic(t, 'desk', {}, { listDrives });
+  t.match(await caughtUp(desk, laptop), [{ name: 'RED' }]);
+
+  await laptop.peer.stop();
+  await caughtUp(desk);
+  t.match(await desk.run('forget', 'laptop'), { code: 0 });
+  t.strictSame(await caughtUp(desk), []);
+  t.notMatch((await desk.run('status')).stdout, 'RED');
+
+  await rename(disk, join(media, 'RED'));
+  t.match(await caughtUp(desk), [{ name: 'RED', computer: { name: 'desk' } }]);
+});

@@ -55,6 +55,22 @@ t.test('retire copies the songs on a backup disk to its computer', async (t) => 
   t.equal(await cachedOn(desk), 2);
 });
 
+t.test("a retired computer's songs are only on a backup disk while nothing else has them", async (t) => {
+  const { desk, laptop } = await houseWithDisk(t);
+  const onlyThere = async (): Promise<number[]> => (await caughtUp(desk)).map((disk) => disk.onlyThere);
+  await retire(laptop);
+  await laptop.peer.stop();
+  t.strictSame(await onlyThere(), [0], 'the cache has them too');
+  t.notMatch((await desk.run('storage')).stdout, 'last copy');
+
+  const { chunks } = (await desk.peer.core.session()).cache;
+  for (const payload of [...chunks.completed()]) await chunks.delete(payload);
+  t.strictSame(await onlyThere(), [2]);
+
+  await desk.api.post('storage/disks', { folder: join((await home(t)).music, 'BLUE') });
+  t.strictSame(await onlyThere(), [0, 0], 'a second disk has them too');
+});
+
 t.test('retire says if only a backup disk has the songs, and uses any other computer that has room', async (t) => {
   const { desk, laptop } = await houseWithDisk(t, { cacheBytes: 0 });
   const hall = await computer(t, 'hall', undefined, { cacheBytes: 0 });

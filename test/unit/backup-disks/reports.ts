@@ -58,11 +58,13 @@ async function laptop(t: Test) {
         counts: { songs: 0, ownSongs: 0, albums: 0, artists: 0 },
         complete: async () => undefined,
         leaves: () => false,
+        isForgotten: () => false,
         library: async () => library,
         async *encodings(isWanted) {
           yield [...library.encodings(isWanted)];
         },
       },
+      cache: { chunks: { complete: () => false } },
       members: { isOnline: () => true, nameOf: () => 'laptop' },
       places: {
         computers: [],

@@ -44,7 +44,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: networkStatus(session, facts),
     members: memberStatuses(session),
-    offline: session.members.offline().filter(({ id }) => !catalog.leaves(id)),
+    offline: session.members.offline(),
     unreachable: session.reachability.unreachable,
     ...coordinationShown(roles, neighbours.names.gatewayNameHeard ?? null),
     catalog: catalogStatus(session, facts),

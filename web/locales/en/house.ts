@@ -97,7 +97,7 @@ export const attention = {
   openTrash: 'Open Trash',
   copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only a backup.`,
   filesOnRetiring: (songs: number): string =>
-    `Once the retiring computer is gone, there will only be a backup of ${common.songs(songs)}.`,
+    `Once the retiring computer is gone, ${common.songs(songs)} will have no original, only copies.`,
   leftBehind: (name: string, songs: number): string =>
     `${common.songs(songs)} from a previous house may exist only on ${name}.`,
   restoreFiles: 'Restore as files',

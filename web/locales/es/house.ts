@@ -90,7 +90,7 @@ export const attention: Texts['attention'] = {
   openTrash: 'Abrir la papelera',
   copyOnly: (songs) => `No hay un original legible de ${common.songs(songs)}, solo un respaldo.`,
   filesOnRetiring: (songs) =>
-    `Cuando el ordenador que se retira ya no esté, solo quedará un respaldo de ${common.songs(songs)}.`,
+    `Cuando el ordenador que se retira ya no esté, no habrá original de ${common.songs(songs)}, solo copias.`,
   leftBehind: (name, songs) => `Puede que solo ${name} tenga ${common.songs(songs)} de una casa anterior.`,
   restoreFiles: 'Restaurar como archivos',
   disk: {

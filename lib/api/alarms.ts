@@ -2,10 +2,26 @@
 import { ALARM_FADE_SECONDS_MAX } from '../limits.ts';
 import { acknowledged, count, deviceId, id, profile, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from './schema.ts';
+import {
+  array,
+  extensible,
+  flag,
+  type Infer,
+  input,
+  integer,
+  nullable,
+  object,
+  oneOf,
+  orNull,
+  string,
+} from './schema.ts';
 
 export const ALARM_TIME = /^([01]\d|2[0-3]):[0-5]\d$/;
 export const ALARM_MUSIC = /^((playlist:|album:al-|mix:|station:)[0-9a-f]{32}|library)$/;
+
+/** Why an alarm didn't ring. `unreachable` includes that every computer was asleep. */
+export const ALARM_FAILURES = ['unreachable', 'noOutput', 'muted', 'badMusic', 'silent'] as const;
+export type AlarmFailure = (typeof ALARM_FAILURES)[number];
 
 const required = {
   time: string({ pattern: ALARM_TIME.source, description: 'Time of day, such as 07:30' }),
@@ -32,7 +48,10 @@ const AlarmSchema = object(
     missedAtMs: { ...nullable(time), description: 'Set if it did not ring the last time that it was due' },
     warning: nullable(oneOf(['noSpeaker', 'usesFallback', 'noMusic'])),
   },
-  { needsSpeaker: { ...flag, description: "Whether it is off because its speaker's computer was forgotten" } },
+  {
+    needsSpeaker: { ...flag, description: "Whether it is off because its speaker's computer was forgotten" },
+    missedBecause: { ...extensible(ALARM_FAILURES), description: 'What failed on the last speaker that was tried' },
+  },
 );
 export type AlarmJson = Infer<typeof AlarmSchema>;
 
@@ -53,7 +72,7 @@ export const alarmRoutes = {
     response: array(AlarmSchema),
   },
   'POST /api/alarms': {
-    summary: 'Add an alarm, or change the one with this ID',
+    summary: 'Add an alarm, or change the one with this ID. Without `isOn`, only a new time turns it on.',
     audience: 'member',
     body: input({ profile, ...required }, { id, ...optional }),
     response: object({ id, acknowledged }),

@@ -1,5 +1,6 @@
 // Adds, lists, removes and silences alarms.
 import { ALARM_TIME, type AlarmJson } from '../../../lib/api/alarms.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
 import { ALARM_FADE_SECONDS_MAX } from '../../../lib/limits.ts';
@@ -26,6 +27,13 @@ const WARNINGS = {
   noSpeaker: "can't ring: no online computer can reach its speaker",
   usesFallback: 'will use its fallback, because its speaker is offline',
   noMusic: 'will shuffle the library, because its music is gone',
+};
+const FAILURES = {
+  unreachable: 'no computer that was awake could reach the speaker',
+  noOutput: "the speaker's computer had no audio output",
+  muted: 'the speaker was muted',
+  badMusic: "the speaker couldn't play the music",
+  silent: "the speaker didn't start playing",
 };
 
 const usage = (message: string): PeerError => new PeerError('BAD_USAGE', printable(message));
@@ -123,7 +131,8 @@ export async function list(options: ProfileOptions): Promise<void> {
   print(table(columns, rows, lookOf(process.stdout)).join('\n'));
 
   for (const alarm of alarms) {
-    if (alarm.missedAtMs) print(`Missed alarm: ${when(alarm.missedAtMs, alarm)}`);
+    const failure = alarm.missedBecause && entryFor(FAILURES, alarm.missedBecause);
+    if (alarm.missedAtMs) print(`Missed alarm: ${when(alarm.missedAtMs, alarm)}${failure ? ` (${failure})` : ''}`);
     if (alarm.needsSpeaker) print(`The ${alarm.time} alarm is off, because its speaker's computer was forgotten.`);
     if (alarm.warning) print(`The ${alarm.time} alarm ${WARNINGS[alarm.warning]}.`);
   }

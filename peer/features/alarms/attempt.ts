@@ -38,6 +38,10 @@ export class Attempt {
       }));
   }
 
+  get isMuted(): boolean {
+    return this.#report?.sound === 'muted';
+  }
+
   verdict(): Verdict {
     const { sound = 'silent', from = 0, to = 0 } = this.#report ?? {};
     const waitedMs = this.#clock.now() - this.#startedAt;

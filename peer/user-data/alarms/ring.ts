@@ -1,15 +1,16 @@
 // The progress of an alarm that has become due. It is shared, so that any computer can continue it.
+import { ALARM_FAILURES, type AlarmFailure } from '../../../lib/api/alarms.ts';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX } from '../../../lib/limits.ts';
 import * as codec from '../../../lib/records/codecs.ts';
-import { defineValue } from '../../../lib/records/values.ts';
+import { defineOpenValue } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { newest, readable, type Winners } from '../base/merge.ts';
 
 /** The order matters: of two rings with the same start, the one with the later state is further along. */
 const STATES = ['snoozed', 'starting', 'ringing', 'missed', 'stopped'] as const;
 
-export const RING = defineValue({
+const FIELDS = {
   dueMs: codec.count,
   /** Later than `dueMs` after a snooze, or on the fallback speaker. */
   startMs: codec.count,
@@ -19,7 +20,10 @@ export const RING = defineValue({
   device: codec.hexId<DeviceId>(),
   /** The volume to restore. Null once that is done, or a person has changed the volume. */
   volumeBefore: codec.nullable(codec.between(0, 100)),
-});
+};
+
+/** `failure` says why it was missed. */
+export const RING = defineOpenValue(FIELDS, { later: { failure: codec.oneOf(ALARM_FAILURES) } });
 
 export type Ring = codec.Decoded<typeof RING>;
 
@@ -47,3 +51,7 @@ export const isActive = (ring: Ring, now: WallClock): boolean =>
 
 export const wasMissed = (dueMs: WallClock, ring: Ring | undefined, now: WallClock): boolean =>
   ring && ring.dueMs >= dueMs ? ring.state === 'missed' : now - dueMs > ALARM_LATE_MS_MAX;
+
+/** Why an alarm was missed. Without a ring, no computer that was awake could reach a speaker. */
+export const failureOf = (dueMs: WallClock, ring: Ring | undefined): AlarmFailure | undefined =>
+  ring && ring.dueMs >= dueMs ? RING.readLater(ring, 'failure') : 'unreachable';

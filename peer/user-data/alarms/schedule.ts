@@ -57,3 +57,14 @@ export function dueTimes(schedule: Schedule, now: WallClock): { last?: WallClock
   if (schedule.days.length === 0) return { last: first };
   return { last: nearest(schedule, now, -1), next: nearest(schedule, now, 1) };
 }
+
+/** Whether an alarm is on after an edit that leaves its switch alone. Only a new time turns it on, as on a phone. */
+export function switchAfterEdit(old: Schedule, edited: Schedule): Pick<Schedule, 'isOn' | 'setAtMs'> {
+  const { setAtMs } = edited;
+  const isStillToRing = dueTimes(old, setAtMs).next !== undefined;
+  if (isStillToRing || edited.time !== old.time) return { isOn: true, setAtMs };
+
+  // An alarm that has had its one ring is stored as on, and may still be ringing or snoozed.
+  const isSameRing = edited.days.length === 0 && edited.timeZone === old.timeZone;
+  return isSameRing ? { isOn: old.isOn, setAtMs: old.setAtMs } : { isOn: false, setAtMs };
+}

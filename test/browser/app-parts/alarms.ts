@@ -32,9 +32,22 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   await page.getByRole('switch').click();
   await page.getByRole('switch', { checked: false }).waitFor();
   await click('Edit');
+  await page.getByRole('slider', { name: /^Volume: / }).fill('10');
+  await click('Save');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  t.match(await client.api('GET /api/alarms', { query: { profile: 'Anna' } }), [{ volume: 10, isOn: false }]);
+  await click('Edit');
   await click('Remove');
   await page.getByText('No alarms yet').waitFor();
   await page.locator('.alarms :focus').waitFor();
+});
+
+appTest('a missed alarm says why', async (t, watch) => {
+  const { peer, add, skipTo } = await alarmHouse(t, 1);
+  skipTo((await add()).dueMs + 3_600_000);
+  const page = await watch.visit(`${peer.httpUrl}/alarms`, { name: 'Anna' });
+  await page.getByText('Missed: ').waitFor();
+  t.ok(await page.getByText('No computer that was awake could reach the speaker.').isVisible());
 });
 
 appTest('without a speaker, Add alarm leads to the speaker setting', async (t, watch) => {

@@ -26,7 +26,9 @@ export const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** Days run from 1 for Monday to 7, like the first days of January 2024. */
 export const dayName = (day: number): string => new Date(2024, 0, day).toLocaleString(locale, { weekday: 'short' });
 
-export function saveAlarm({ id, time, timeZone, days, device, fallback, music, volume, fadeSeconds, isOn }: Draft) {
+/** Without `isOn`, only a new time turns the alarm on. */
+export function saveAlarm(draft: Draft, { isOn }: { readonly isOn: boolean | undefined }) {
+  const { id, time, timeZone, days, device, fallback, music, volume, fadeSeconds } = draft;
   const settings = { time, timeZone, days, device, fallback, music, volume, fadeSeconds, isOn };
   return api('POST /api/alarms', { body: { profile: profile.value, id, ...settings } });
 }
@@ -63,7 +65,13 @@ function useMusic(q: string): readonly Choice[] {
   ];
 }
 
-export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
+interface Props {
+  readonly alarm?: AlarmJson;
+  /** Set if the dialog was opened by the alarm's switch. */
+  readonly turnsOn?: true;
+}
+
+export function AlarmSheet({ alarm, turnsOn }: Props) {
   const stored = alarm?.needsSpeaker ? { ...alarm, device: '', fallback: null } : alarm;
   const draft = useSignal<Draft>(stored ?? { ...ALARM_DEFAULTS, time: '07:00', timeZone: OWN_ZONE, device: '' });
   const search = useSignal('');
@@ -87,7 +95,7 @@ export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
 
   const submit = (event: Event): void => {
     event.preventDefault();
-    void attempt(() => saveAlarm({ ...draft.value, device, fallback, isOn: true }).then(closeSheet));
+    void attempt(() => saveAlarm({ ...draft.value, device, fallback }, { isOn: turnsOn }).then(closeSheet));
   };
   const remove = (id: string) =>
     api('POST /api/alarms/remove', { body: { profile: profile.value, id } }).then(closeSheet);

@@ -1,6 +1,7 @@
 // The page of a person's alarms.
 import { useEffect } from 'preact/hooks';
 import type { AlarmJson } from '../../../lib/api/alarms.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { changes } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -18,7 +19,7 @@ import { refreshRings, Ringing, rings } from './ringing.tsx';
 const REFRESH_MS = 15_000;
 
 function Row({ alarm }: { readonly alarm: AlarmJson }) {
-  const { timeZone, days, nextAtMs, missedAtMs, warning, isOn, needsSpeaker } = alarm;
+  const { timeZone, days, nextAtMs, missedAtMs, missedBecause, warning, isOn, needsSpeaker } = alarm;
   const edit = (): void => openSheet(<AlarmSheet alarm={alarm} />);
   const time = new Date(`2024-01-01T${alarm.time}Z`).toLocaleTimeString(locale, {
     timeZone: 'UTC',
@@ -51,14 +52,15 @@ function Row({ alarm }: { readonly alarm: AlarmJson }) {
           onClick={(event) => {
             // The switch must not show an alarm as on before that is saved.
             event.preventDefault();
-            if (needsSpeaker) edit();
-            else saveAlarm({ ...alarm, isOn: !isOn }).catch(showError);
+            if (needsSpeaker) openSheet(<AlarmSheet alarm={alarm} turnsOn />);
+            else saveAlarm(alarm, { isOn: !isOn }).catch(showError);
           }}
         />
       </div>
       <p class="soft">{facts.filter(Boolean).join(' · ')}</p>
       {nextAtMs && <p>{words.next(when(nextAtMs))}</p>}
       {missedAtMs && <p class="setting-fault">{words.missed(when(missedAtMs))}</p>}
+      {missedBecause && <p class="setting-fault">{entryFor(words.failures, missedBecause)}</p>}
       {needsSpeaker && <p class="setting-fault">{words.speakerForgotten}</p>}
       {warning && <p class="setting-fault">{words[warning]}</p>}
     </li>

@@ -10,6 +10,7 @@ import { findProgram } from '../../../../lib/programs.ts';
 import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { eventually, Listener } from '../../../fixtures/clients/listener.ts';
+import { alarmHouse } from '../../../fixtures/houses/alarm-house.ts';
 import { settledPeer } from '../../../fixtures/peer.ts';
 import { home, tags } from '../../../fixtures/whole-peer.ts';
 import { PATIENCE_MS } from '../../../lab/patience.ts';
@@ -56,6 +57,28 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
   await api.post(QUEUE_PATH, { ...play, repeat: 'all' });
   t.strictSame(...(await eventually(problems, [null])));
   t.equal((await peer.core.computer.describe()).speakerProblem, null, 'its settings no longer show the problem');
+  end.abort();
+  await ended;
+});
+
+t.test('an alarm that is missed on the speaker says why', { skip }, async (t) => {
+  const { peer, client, data, add, skipTo } = await alarmHouse(t, 1);
+  const end = new AbortController();
+  const ended = mpvSpeaker({
+    host: peer.speakerHost,
+    device: KITCHEN,
+    program,
+    arguments: ['--ao=pcm', `--ao-pcm-file=${join(data, 'no-sound-card', 'sound.wav')}`],
+    now: () => peer.core.house.time.now(),
+    onTrouble: (why) => peer.core.computer.reportSpeakerProblem(why),
+  }).run(end.signal);
+  t.teardown(() => end.abort());
+  await eventually(async () => (await client.api('GET /api/devices')).some(({ id }) => id === KITCHEN), true);
+
+  const alarm = await add({ device: KITCHEN });
+  skipTo(alarm.dueMs);
+  await alarm.reaches('missed');
+  t.has(await alarm.read(), { missedAtMs: alarm.dueMs, missedBecause: 'noOutput' });
   end.abort();
   await ended;
 });

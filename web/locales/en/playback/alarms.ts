@@ -13,6 +13,13 @@ export const alarms = {
   snoozed: (time: string) => `Snoozed until ${time}`,
   next: (time: string) => `Next: ${time}`,
   missed: (time: string) => `Missed: ${time}`,
+  failures: {
+    unreachable: 'No computer that was awake could reach the speaker.',
+    noOutput: 'The speaker’s computer had no audio output.',
+    muted: 'The speaker was muted.',
+    badMusic: 'The speaker couldn’t play the music.',
+    silent: 'The speaker didn’t start playing.',
+  },
   once: 'Once',
   daily: 'Every day',
   time: 'Time',

@@ -15,6 +15,13 @@ export const alarms: Texts['alarms'] = {
   snoozed: (time: string) => `Pospuesta hasta: ${time}`,
   next: (time: string) => `Próxima: ${time}`,
   missed: (time: string) => `No sonó: ${time}`,
+  failures: {
+    unreachable: 'Ningún ordenador despierto llegaba al altavoz.',
+    noOutput: 'El ordenador del altavoz no tenía salida de audio.',
+    muted: 'El altavoz estaba silenciado.',
+    badMusic: 'El altavoz no pudo reproducir la música.',
+    silent: 'El altavoz no empezó a sonar.',
+  },
   once: 'Una vez',
   daily: 'Todos los días',
   time: 'Hora',

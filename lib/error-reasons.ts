@@ -2,7 +2,9 @@
 
 type PlainReason =
   | 'notFullPath'
+  | 'notFolder'
   | 'wholeHome'
+  | 'dataFolder'
   | 'notInMusicFolder'
   | 'builtInLibrary'
   | 'insideBackup'
@@ -30,6 +32,7 @@ type PlainReason =
   | 'needsPrivateHouse'
   | 'noOwner'
   | 'invalidName'
+  | 'badWebsite'
   | 'notPlaylist'
   | 'followsFile'
   | 'partyLinkExpired'

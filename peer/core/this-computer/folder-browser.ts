@@ -32,6 +32,11 @@ export async function readFolder(path: string): ReturnType<typeof entriesOf> {
   } catch (cause) {
     const folder = displayPath(path);
     if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${folder}`);
+    if (codeOf(cause) === 'ENOTDIR')
+      throw new PeerError('BAD_USAGE', `${folder} is not a folder; choose a folder instead of a file`, {
+        reason: 'notFolder',
+      });
+
     const isStalled = codeOf(cause) === 'ETIMEDOUT';
     const why = isStalled ? 'is not responding; check its disk or server' : `${reasonOf(cause)}; choose another folder`;
     throw new PeerError('BAD_USAGE', `${folder} ${why}`, { cause, reason: 'cannotRead', values: { folder } });

@@ -6,6 +6,7 @@ import { expandHome } from '../../../lib/system/home-path.ts';
 import { FILE_PROBLEMS_MAX, UNREADABLE_FOLDERS_SHOWN_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import { containsFolder } from '../../../storage/gate/contains-folder.ts';
 import { lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
@@ -19,6 +20,7 @@ import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
 export interface MusicFoldersOptions {
   /** The folders that this run started with. */
   readonly paths: readonly string[];
+  readonly dataFolder: string;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
   readonly music: Pick<
@@ -120,6 +122,8 @@ export class MusicFolders {
   async add(typed: string): Promise<FolderJson[]> {
     const path = fullPath(typed);
     await readFolder(path);
+    await this.checkOutsideData(path);
+
     const realPath = await realPathOf(path);
     await this.#queue.run(async () => {
       const parent = await this.#sharedAbove(realPath);
@@ -131,6 +135,14 @@ export class MusicFolders {
     looked.then(() => this.#options.music.reportScan()).catch(() => undefined);
     await unlessStalled(looked);
     return this.list();
+  }
+
+  /** Refuses the data folder and the folders in it, which people delete to reset or uninstall spotify-peer.
+   *  @throws PeerError BAD_USAGE */
+  async checkOutsideData(path: string): Promise<void> {
+    if (!(await containsFolder(this.#options.dataFolder, { inner: path }))) return;
+    const message = `spotify-peer keeps its own data in ${displayPath(this.#options.dataFolder)}; choose a folder outside it`;
+    throw new PeerError('BAD_USAGE', message, { reason: 'dataFolder' });
   }
 
   /** Its missing songs stay lost, because its disk may have died.

@@ -18,11 +18,19 @@ function addressOf(text: string): string {
   return href;
 }
 
+function websiteOf(text: string): string {
+  try {
+    return text.trim() && addressOf(text);
+  } catch (cause) {
+    throw new PeerError('BAD_USAGE', `invalid website: ${messageOf(cause)}`, { cause, reason: 'badWebsite' });
+  }
+}
+
 /** @throws PeerError BAD_USAGE */
 export function checkDetails({ name = '', url = '', homePage = '' }: Entered): Details {
   const tidied = tidy(tidy(name).slice(0, STATION_NAME_CHARACTERS_MAX));
   if (!tidied) throw new PeerError('BAD_USAGE', 'enter a name for the station');
-  return { name: tidied, url: addressOf(url), homePage: homePage.trim() && addressOf(homePage) };
+  return { name: tidied, url: addressOf(url), homePage: websiteOf(homePage) };
 }
 
 /** @param pending the number of new stations that haven't been saved yet */

@@ -1,5 +1,5 @@
 // The errors of a real peer, as the web app shows them in Spanish.
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
@@ -33,12 +33,22 @@ t.test('mistakes in the forms for folders, disks, restoring and replacing are ex
   const inner = join(music, 'Jazz');
   await mkdir(inner);
   t.match(await shown('folders/add', { path: 'Music' }), 'Esa ruta no está completa');
-  t.match(await shown('folders/add', { path: file }), `No se puede leer ${file}.`);
+  t.match(await shown('folders/add', { path: file }), 'Eso no es una carpeta');
+  for (const route of ['folders/add', 'inbox'])
+    for (const path of [data, join(data, 'db')]) t.match(await shown(route, { path }), 'sus propios datos');
+  t.notMatch((await readdir(data)).join(), 'uploads', 'nothing is created in the data folder');
   t.match(await shown('folders/remove', { path: inner }), 'Quita antes esa carpeta');
   t.match(await shown('storage/disks', { folder: join(data, 'token', 'disk') }), '(no es una carpeta)');
   t.match(await shown('backup/restore', { file: btoa('a shopping list') }), 'No se ha cambiado nada');
   t.match(await shown('restore', { inPlace: true }), 'No queda nada por recuperar');
   t.match(await shown('replacement', { peer: core.id, to: inner }), 'Solo se puede sustituir');
+});
+
+t.test("a station's wrong website is not blamed on its address", async (t) => {
+  const station = { name: 'FM', url: 'http://127.0.0.1/stream', homePage: 'radio.example' };
+  t.match(await errorOf('stations', station), { message: /^invalid website: / });
+  t.match(await shown('stations', station), 'El sitio web debe empezar');
+  t.notMatch(await shown('stations', { ...station, url: 'radio.example' }), /sitio web|website/);
 });
 
 t.test('errors about logins say what to do in the app', async (t) => {

@@ -1,5 +1,6 @@
 // The report of an upload.
 import type { UploadJson } from '../../lib/api/uploads.ts';
+import { placesOf } from '../../lib/api/upload-places.ts';
 import { entryFor } from '../../lib/api/later-values.ts';
 import { plural } from './text.ts';
 
@@ -25,7 +26,10 @@ export function safetyLines({ mayDelete, holders, songs, results }: UploadJson):
   if (results.some(({ isLibraryFile }) => isLibraryFile))
     return ["Keep these files: some seem to be your library's own, in a music folder."];
   if (mayDelete === 'nothing') return ['Keep your copy for now: it has not been verified in two independent places.'];
-  const names = holders
+
+  const names = placesOf(holders, (computer, disk) =>
+    disk ? `the backup disk ${disk}` : `a second disk of ${computer}`,
+  )
     .filter(({ verified }) => verified > 0)
     .map(({ name, verified }) => (verified === songs ? name : `${name} (${verified} of ${songs})`));
   const where = `Verified on ${new Intl.ListFormat('en-GB').format(names)}.`;

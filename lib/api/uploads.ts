@@ -85,6 +85,15 @@ const ResultSchema = object(
 );
 export type UploadResultJson = Infer<typeof ResultSchema>;
 
+const SecondDiskSchema = {
+  ...object({
+    name: { ...nullable(text), description: 'Null unless a backup disk is known to have them' },
+    songs: count,
+    verified: count,
+  }),
+  description: 'Copies of its own files that a computer keeps on an independent disk',
+};
+
 const UploadSchema = object(
   {
     id: uploadId,
@@ -96,7 +105,7 @@ const UploadSchema = object(
     results: array(ResultSchema, { description: 'Empty until the upload is done' }),
     albums: array(AlbumSchema),
     songs: { ...count, description: 'Audio files that were added or known' },
-    holders: array(object({ ...computer, songs: count, verified: count }), {
+    holders: array(object({ ...computer, songs: count, verified: count }, { secondDisk: SecondDiskSchema }), {
       description: 'Online computers, with how many of those files each one holds and has verified',
     }),
     mayDelete: {

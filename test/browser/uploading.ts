@@ -9,6 +9,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { Client } from '../../bin/client.ts';
 import type { SongId } from '../../lib/ids.ts';
+import { fill, laptopWithDisk, song } from '../fixtures/backups/backup-disks.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
 import { home } from '../fixtures/whole-peer.ts';
@@ -200,4 +201,19 @@ appTest('a guest is told that guests cannot upload', async (t, watch) => {
   await drop(page, (await home(t)).music);
   await page.locator('.toast', { hasText: 'Guests can’t upload' }).waitFor();
   t.equal(await page.locator('.upload-card, input[type=file]').count(), 0);
+});
+
+appTest('the report lists the backup disk on which an upload was verified', async (t, watch) => {
+  const { laptop } = await laptopWithDisk(t);
+  await laptop.api.post('inbox', { path: laptop.music });
+  const device = await home(t);
+  await fill(device.music, { 'new.flac': song(5) });
+  const page = await watch.visit(`${laptop.peer.httpUrl}/upload`, { name: 'Anna' });
+  await pick(page, 'Choose files', join(device.music, 'new.flac'));
+  await sees(page, 'Every file was verified in two places.');
+  const places = page.getByRole('list', { name: 'Places that have these songs' }).getByRole('listitem');
+  t.match(await places.allTextContents(), [
+    /^laptop .* 1 verified/,
+    /^(The backup disk RED|A second disk) .* 1 verified/,
+  ]);
 });

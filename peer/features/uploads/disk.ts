@@ -8,7 +8,8 @@ import { lstat, readdir, statfs } from '../../../storage/gate/fs.ts';
 import { isDiskFault, probe } from '../../../storage/gate/presence.ts';
 
 /** Unfinished uploads are kept in this folder of the inbox, which the scanner ignores. It is only created when the
- *  inbox is chosen, so nothing is written to the empty mount point of an unplugged disk. */
+ *  inbox is chosen or songs show its disk to be there, so nothing is written to the empty mount point of an
+ *  unplugged disk. */
 export const STAGING = '.spotify-peer-uploads';
 
 /** Treats an error as a missing file, unless it is a disk fault, which says nothing about whether a name is free. */
@@ -23,6 +24,7 @@ export function inboxMissing(cause?: unknown): PeerError {
   return new PeerError(
     'INBOX_MISSING',
     `cannot write to the music folder for uploads${advice}, or choose the folder again`,
+    { cause },
   );
 }
 

@@ -11,10 +11,10 @@ import {
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { formatBytes } from '../../../lib/text/bytes-text.ts';
-import { PeerError } from '../../../lib/errors.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { Clock } from '../../../lib/time.ts';
-import { readdir, rm, rmdir } from '../../../storage/gate/fs.ts';
+import { mkdir, readdir, rm, rmdir } from '../../../storage/gate/fs.ts';
 import { gateOf, type HeldGate, holdGate } from '../../../storage/gate/gates.ts';
 import { bytesBelow, diskFull, freeBytesAt, inboxMissing, problemOf, STAGING, uploadError } from './disk.ts';
 import { type FileDeletion, type InboxSetting, isKept, Records, type TrashFile, type UploadRecord } from './records.ts';
@@ -31,6 +31,7 @@ export interface InboxOptions {
   readonly tasks: Tasks;
   readonly library: () => Promise<Pick<PlanOptions, 'catalog' | 'isOnline' | 'tagEncoding' | 'verify'>>;
   readonly areOneHouse: (one: string, other: string) => boolean;
+  readonly isDiskThere: (inbox: string) => Promise<boolean>;
   readonly onStored: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -125,15 +126,29 @@ export class Inbox {
     const { path, quotaBytes } = this.setting;
     if (path === null) return { usedBytes: 0, quotaLeft: 0, diskLeft: 0, isMissing: false };
 
+    const isMissing = !(await this.#isUsable(path));
     const open = [...this.#open.values()];
     const atMs = this.#options.clock.now();
     if (!this.#measured || atMs - this.#measured.atMs > MEASURED_MS) this.#measured = { atMs, bytes: bytesBelow(path) };
     const usedBytes = open.reduce((sum, { reservedBytes }) => sum + reservedBytes, await this.#measured.bytes);
     const diskLeft = open.reduce((left, { missingBytes }) => left - missingBytes, await freeBytesAt(path));
 
-    const isMissing = (await problemOf(path)) !== undefined;
     if (isMissing) this.#measured = undefined;
     return { usedBytes, quotaLeft: quotaBytes - usedBytes, diskLeft, isMissing };
+  }
+
+  /** A restore brings back the songs but not the folder for unfinished uploads, so that is created again. */
+  async #isUsable(path: string): Promise<boolean> {
+    const problem = await problemOf(path);
+    if (codeOf(problem?.cause) !== 'ENOENT') return problem === undefined;
+
+    try {
+      if (!(await this.#options.isDiskThere(path))) return false;
+      await mkdir(join(path, STAGING), { recursive: true });
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   /** The unfinished upload of the same files. Names and sizes alone don't show that they are the same. */

@@ -14,6 +14,7 @@ import { mkdir, realpath } from '../../../storage/gate/fs.ts';
 import { LongRequests } from '../../recovery/long-requests.ts';
 import { type Outcome, shownName, stopped, stoppedBy } from '../../recovery/outcome.ts';
 import {
+  fullPathOf,
   isSharedIn,
   isWithin,
   musicFolderOf,
@@ -23,6 +24,7 @@ import {
 import { STAGING } from './disk.ts';
 import type { UploadContext } from './context.ts';
 import { Inbox } from './inbox.ts';
+import { isMusicDiskThere } from './music-disk.ts';
 import { LocalReceiver } from './receiver.ts';
 import {
   type Action,
@@ -90,6 +92,7 @@ export class MusicUploads {
           verify: (file) => this.#local.verify(file),
         };
       },
+      isDiskThere: (inbox) => isMusicDiskThere(inbox, context),
       onStored: onFilesChanged,
     });
     const shared = { context, inbox: () => this.#load(), signal: this.#stop.signal };
@@ -163,6 +166,8 @@ export class MusicUploads {
       throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder', {
         reason: 'insideBackup',
       });
+    await this.#context.core.folders.checkOutsideData(fullPathOf(typed));
+
     const folder = await writableFolder(typed);
     if (await containsFolder(folder, { inner: homedir() }))
       throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it', {

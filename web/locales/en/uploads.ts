@@ -49,7 +49,9 @@ export const uploads = {
   },
   storedAs: (path: string): string => `Saved as ${path}`,
   otherVersion: 'Your library also has another version of this song',
-  holders: 'Computers that have these songs',
+  holders: 'Places that have these songs',
+  secondDisk: (computer: string, backupDisk: string | null): string =>
+    backupDisk ? `The backup disk ${backupDisk}` : `A second disk of ${computer}`,
   holds: (held: number, all: number, verified: number): string =>
     `has ${number(held)} of ${songs(all)}, ${number(verified)} verified`,
   advice: {

@@ -49,7 +49,9 @@ export const uploads: Texts['uploads'] = {
   },
   storedAs: (path) => `Guardado como ${path}`,
   otherVersion: 'Tu biblioteca también tiene otra versión de esta canción',
-  holders: 'Ordenadores que tienen estas canciones',
+  holders: 'Lugares que tienen estas canciones',
+  secondDisk: (computer, backupDisk) =>
+    backupDisk ? `El disco de respaldo ${backupDisk}` : `Un segundo disco de ${computer}`,
   holds: (held, all, verified) => `tiene ${number(held)} de ${songs(all)}, ${verifiedSongs(verified)}`,
   advice: {
     wait: ['Conserva tu copia por ahora.', 'Tus ordenadores aún están copiando y verificando las canciones.'],

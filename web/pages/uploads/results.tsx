@@ -1,5 +1,6 @@
 // The outcome of an upload: its files, the computers that hold them, and whether the person's own copy may go.
 import type { VNode } from 'preact';
+import { placesOf } from '../../../lib/api/upload-places.ts';
 import type { UploadJson, UploadResultJson } from '../../../lib/api/uploads.ts';
 import { entryFor } from '../../../lib/api/later-values.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -60,8 +61,8 @@ function Copies({ holders, songs, mayDelete, isCopying, isRemoved, results }: Up
   return (
     <>
       <ul aria-label={words.holders}>
-        {holders.map((holder) => (
-          <li key={holder.id} class="line">
+        {placesOf(holders, words.secondDisk).map((holder, index) => (
+          <li key={index} class="line">
             <Icon name={holder.verified === songs ? 'check' : 'computer'} />
             <span>
               <b dir="auto">{holder.name}</b> {words.holds(holder.songs, songs, holder.verified)}

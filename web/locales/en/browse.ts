@@ -23,7 +23,8 @@ export const browse = {
   subfolders: 'Subfolders',
   parents: 'Parent folders',
   noFolders: 'No folders are shown yet',
-  noFoldersMore: 'The names of your folders and files stay private until you show a music folder on its computer.',
+  noFoldersMore:
+    'Folder and file names stay private until you show a music folder on its computer, unless a file lacks tags.',
   chooseFolders: 'Choose folders to show',
   folderGone: 'Folder not found',
   folderGoneMore: 'It may have been renamed, moved or hidden.',

@@ -24,7 +24,7 @@ export const browse: Texts['browse'] = {
   parents: 'Carpetas superiores',
   noFolders: 'Aún no se muestra ninguna carpeta',
   noFoldersMore:
-    'Los nombres de tus carpetas y archivos son privados hasta que muestres una carpeta de música en su ordenador.',
+    'Los nombres de carpetas y archivos son privados hasta que muestres una carpeta de música en su ordenador, salvo si a un archivo le faltan etiquetas.',
   chooseFolders: 'Elegir qué carpetas mostrar',
   folderGone: 'Carpeta no encontrada',
   folderGoneMore: 'Puede que se haya renombrado, movido u ocultado.',

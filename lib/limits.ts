@@ -183,6 +183,8 @@ export const PINS_MAX = 10_000;
 export const PINNED_COLLECTIONS_MAX = 1_000;
 /** How long deleted songs and playlists can be restored. A month outlasts a holiday. */
 export const TRASH_KEPT_MS = 30 * 86_400_000;
+/** More songs than this, vanishing unwatched from a share, look like a dead disk in its pool rather than tidying up. */
+export const VANISHED_SONGS_MAX = 100;
 /** The last copy of a deleted song outranks spare copies for this long, which is enough to notice a mistake. */
 export const LAST_COPY_KEPT_MS = 7 * 86_400_000;
 /** Reports count a computer or a backup disk for this long after it was last seen, which covers a long holiday. */

@@ -36,6 +36,8 @@ export interface PeerOptions extends StartRequest {
   readonly programs?: Programs | undefined;
   /** The time before the songs of a machine that went offline are copied elsewhere. Only tests set it. */
   readonly graceMs?: Millis | undefined;
+  /** The most songs that count as deleted if they vanish from a share at once. Only tests set it. */
+  readonly vanishedSongsMax?: number | undefined;
   /** Time from the last activity until the house rests. Only tests set it. */
   readonly activeForMs?: Millis | undefined;
   /** Whether to look for network speakers, and to start this computer's speaker if it is on. Default: false. */

@@ -1,5 +1,6 @@
 // Recognises lost songs (see folders/evidence.ts) at other paths, and other songs at their paths.
 import { join, parse } from 'node:path';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { isOriginal, type Original } from '../files/verify-original.ts';
 import type { FileIndex } from './folders/file-index.ts';
 import { heirsOf } from './heirs.ts';
@@ -12,6 +13,10 @@ interface Records {
   readonly store: FileStore;
   readonly index: FileIndex;
 }
+
+/** A file with the same title and length is a new version of a song, such as a better rip. */
+export const isNewVersion = (found: FileDescription, lost: FileDescription): boolean =>
+  found.tags.title === lost.tags.title && Math.abs(found.durationMs - lost.durationMs) <= SAME_LENGTH_MS;
 
 /** The lost files that a new file makes up for: those with its bytes, or else one with its audio and other tags. */
 export async function lostFilesOf({ path, description }: Original, { store, index }: Records): Promise<Original[]> {
@@ -49,16 +54,14 @@ export async function copiedAmong(
   return copied;
 }
 
-/** If another song takes a lost song's path, this gives the lost one the name that a restore would choose. A file with
- *  the same title and length is a new version of the song, and replaces it. */
+/** If another song takes a lost song's path, this gives the lost one the name that a restore would choose. A new version
+ *  of the song replaces it. */
 export function setAside(before: KnownFile | undefined, after: KnownFile, index: FileIndex): Original | undefined {
   if (!isOriginal(before) || before.lostFrom === undefined) return undefined;
 
   const lost = before.description;
   const found = after.description;
-  const isNewVersion =
-    found?.tags.title === lost.tags.title && Math.abs(found.durationMs - lost.durationMs) <= SAME_LENGTH_MS;
-  if (found?.song === lost.song || isNewVersion) return undefined;
+  if (found && (found.song === lost.song || isNewVersion(found, lost))) return undefined;
 
   const { dir, name, ext } = parse(before.path);
   for (let number = 2; ; number++) {

@@ -16,6 +16,7 @@ import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
+import { VANISHING_FILE_ACTIONS } from './actions/vanishing-files.ts';
 import { VISITOR_ACTIONS } from './actions/visitors.ts';
 import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
 import { OFFER_ACTIONS } from './backups/actions/offers.ts';
@@ -155,6 +156,7 @@ export const ACTIONS: Actions = {
   ...OFFER_ACTIONS,
   ...SHARING_ACTIONS,
   ...SLOW_WRITE_ACTIONS,
+  ...VANISHING_FILE_ACTIONS,
   ...PRIVACY_ACTIONS,
   ...TRAVEL_ACTIONS,
 };

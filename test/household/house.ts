@@ -27,6 +27,8 @@ export class House {
   readonly places: Places;
   readonly time: HouseTime;
   readonly clockErrorsMs = new Map<string, Millis>();
+  /** For the computers that start next. A household has too few songs for the usual limit. */
+  vanishedSongsMax: number | undefined;
   readonly #model: Model;
   readonly #networks: readonly Network[];
   readonly #running = new Map<string, { readonly peer: Peer; readonly client: Client }>();
@@ -87,6 +89,7 @@ export class House {
       // The other roles hold no data, and their threads and processes would take most of a story's time.
       roles: ['music'],
       graceMs: 100,
+      vanishedSongsMax: this.vanishedSongsMax,
       clock: this.time.clockWith(() => this.clockErrorsMs.get(computer) ?? 0),
       background: this.time,
       diskOf: this.places.diskOf,

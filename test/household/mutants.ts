@@ -94,6 +94,12 @@ const DISK_MUTANTS: readonly Mutant[] = [
     revealedBy: ['shareFolder', 'waitForSpares', 'deleteInTurns'],
     patches: [{ file: PROTECTION_RULE, find: '!copiers.includes(peer)', replace: 'false' }],
   },
+  {
+    name: 'shares-are-one-disk',
+    why: 'The albums that a share loses with one of its drives count as deleted, because the other albums are unchanged.',
+    revealedBy: ['setUpWithNas'],
+    patches: [{ file: 'storage/scanner/vanished-songs.ts', find: 'songs > rule.songsMax', replace: 'false' }],
+  },
   fault('one-disk-counts-twice', ['addComputer', 'addAlbum', 'addAlbum', 'addBackupFolder']),
 ];
 
@@ -158,6 +164,12 @@ const LOSS_MUTANTS: readonly Mutant[] = [
     why: "A dead disk's songs count as deleted once the music folder has other files.",
     revealedBy: ['replaceDiskWithAlbum'],
     patches: [{ file: 'storage/scanner/folders/evidence.ts', find: "'away' : 'lost'", replace: "'away' : 'deleted'" }],
+  },
+  {
+    name: 'dead-link-is-deletion',
+    why: 'Songs whose files are links to an unplugged disk count as deleted.',
+    revealedBy: ['unplugLinkedFiles'],
+    patches: [{ file: 'storage/scanner/folders/evidence.ts', find: 'if (isDeadLink)', replace: 'if (false)' }],
   },
 ];
 

@@ -115,7 +115,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 28,
     hurryChance: 0.15,
-    scenes: [SLOW_WRITE, SHARED_BACKUP, AFTER_REST],
+    scenes: [SLOW_WRITE, SHARED_BACKUP, AFTER_REST, ['loseAlbumsOnShare']],
     ending: [
       'switchOn',
       'plugBackupDiskIn',
@@ -200,7 +200,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 6,
     hurryChance: 0.15,
-    scenes: [DEAD_DISK, VISITOR],
+    scenes: [DEAD_DISK, VISITOR, ['unplugLinkedFiles']],
     ending: ['switchOn', 'plugBackupDiskIn', 'passMonth', 'restoreComputer', 'playEverything'],
     rules: ['loss'],
   },

@@ -60,6 +60,7 @@ export interface OwnMusicOptions {
   readonly cloudFiles: boolean;
   /** The time before the songs of a machine that went offline are copied elsewhere. Tests shorten it. */
   readonly graceMs: Millis | undefined;
+  readonly vanishedSongsMax: number | undefined;
   readonly clock: Clock;
   readonly background: Background;
   readonly tasks: Tasks;
@@ -174,6 +175,8 @@ export class OwnMusic implements MachineMusic {
     return new Scanner({
       folders,
       formerFolders: this.#options.formerFolders,
+      diskOf: this.#options.diskOf,
+      vanishedSongsMax: this.#options.vanishedSongsMax,
       isInBackup: (path) => this.foldersInBackups.stillHas(path, { isLeftOut: true }),
       files: this.files,
       clock,

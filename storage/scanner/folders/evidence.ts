@@ -1,7 +1,7 @@
 // Decides what became of known files that are no longer there. A deleted song's copies expire, so a deletion needs
 // evidence. A place is a music folder, or a mount or link in one. Its disk may have been replaced, so it is judged as a
 // whole.
-import { isAlike, isUnchanged, type Stamp } from './file-index.ts';
+import { isUnchanged, type Stamp } from './file-index.ts';
 import type { SeenFile } from './folder.ts';
 
 /** - `deleted`: its song goes to the trash.
@@ -14,7 +14,7 @@ type Times = 'sizeBytes' | 'mtimeMs' | 'ctimeMs' | 'inode';
 /** A known file that is still there. */
 export interface Survivor {
   readonly known: Pick<Stamp, Times | 'lostFrom'>;
-  readonly seen: Pick<SeenFile, Times>;
+  readonly seen: Pick<SeenFile, Times | 'isOnOtherDisk'>;
 }
 
 export interface PlaceFacts {
@@ -32,28 +32,32 @@ export interface MissingFile {
   /** The watcher has just reported a change in its folder or above. Unmounting a disk does that too. */
   readonly hasEvent: boolean;
   readonly wasLost: boolean;
+  /** It is a link that is still there, but leads nowhere. */
+  readonly isDeadLink: boolean;
 }
 
 /** Whether a file shows that its place is still on the same disk. A copy or a restored file doesn't, although it may
  *  have the same path, size and time. */
 function isWitness({ known, seen }: Survivor, { history }: PlaceFacts): boolean {
-  if (known.lostFrom !== undefined || !isAlike(known, seen)) return false;
+  // A file whose tags are due to be read again has no ctime in the index, and so never counts as unchanged. Its inode
+  // alone proves nothing, because a new disk may repeat the numbers.
+  if (known.lostFrom !== undefined || seen.isOnOtherDisk || !isUnchanged(known, seen)) return false;
 
-  const hasSameInode = known.inode === seen.inode;
-  // The index has no ctime for a file whose tags are due to be read again.
-  if (Number.isNaN(known.ctimeMs)) return hasSameInode;
-  // On exFAT, a restored file also has the ctime of its original.
-  return isUnchanged(known, seen) && (hasSameInode || history !== 'was-away');
+  // On exFAT, a restored file also passes for unchanged.
+  return history !== 'was-away' || (known.inode === seen.inode && known.ctimeMs === seen.ctimeMs);
 }
 
 /** @returns the judge of the files that are missing from this place */
 export function judgeOf(place: PlaceFacts): (file: MissingFile) => Verdict {
   const hasWitness = place.survivors.some((survivor) => isWitness(survivor, place));
 
-  return ({ isConfirmed, hasEvent, wasLost }) => {
+  return ({ isConfirmed, hasEvent, wasLost, isDeadLink }) => {
+    if (isConfirmed) return 'deleted';
+    if (isDeadLink) return 'lost';
+
     const wasWatched = hasEvent && place.history === 'stayed';
     // What happens on a new disk says nothing about the files that were lost with the old one.
-    if (isConfirmed || (!wasLost && (wasWatched || hasWitness))) return 'deleted';
+    if (!wasLost && (wasWatched || hasWitness)) return 'deleted';
     return place.isVacant ? 'away' : 'lost';
   };
 }

@@ -19,6 +19,7 @@ import { ignoredBy, withoutIgnored } from './ignored.ts';
 import { isBelow, isWithin } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
 import { type Exclusion, exclusionOf, type LeftOut, stampOf } from './left-out.ts';
+import type { KnownMounts } from './known-mounts.ts';
 import { ListAhead, SIBLINGS_AHEAD } from './list-ahead.ts';
 import { outermostOf, PERMISSION_DENIED } from './unreadable-folders.ts';
 
@@ -40,6 +41,8 @@ export interface Findings {
   readonly renamed: readonly Renamed[];
   /** Known, and no more there. */
   readonly missing: readonly string[];
+  /** The links in the folders that were listed that lead nowhere. */
+  readonly deadLinks: ReadonlySet<string>;
   readonly foldersGone: readonly string[];
   /** Music folders, and folders below them with known songs, that cannot be read now. Their songs are kept. */
   readonly rootProblems: readonly Problem[];
@@ -58,6 +61,7 @@ export interface FolderLookOptions {
   readonly index: FileIndex;
   readonly folders: KnownFolders;
   readonly stat: StatOf;
+  readonly mounts: KnownMounts;
   /** Folders to look at, without those below that are known; undefined looks at all. */
   readonly asked: ReadonlySet<string> | undefined;
   readonly skipsPlaceholders?: boolean;
@@ -88,10 +92,11 @@ export function placesOf({ roots, index, folders }: Pick<FolderLookOptions, 'roo
   return [...new Set([...roots, ...disks.filter((disk) => roots.some((root) => isBelow(disk, root)))])];
 }
 
-/** The mount or link that a folder's files are in. A folder on another device than the one around it is where a disk is mounted. */
-function diskOf(folder: SeenFolder, parent: Place): string {
+/** The mount or link that a folder's files are in. A folder on another device than the one around it is where a disk is mounted,
+ *  but only the system's list reveals a bind mount from the same disk. */
+function diskOf(folder: SeenFolder, parent: Place, mounts: KnownMounts): string {
   if (folder.link) return folder.path + sep;
-  return deviceOf(folder.identity) === deviceOf(parent.identity) ? parent.disk : folder.path;
+  return deviceOf(folder.identity) === deviceOf(parent.identity) && !mounts.has(folder.path) ? parent.disk : folder.path;
 }
 
 const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): boolean =>
@@ -143,6 +148,7 @@ export class FolderLook {
 
   readonly #files = new Map<string, SeenFile>();
   #fileCount = 0;
+  readonly #deadLinks = new Set<string>();
   readonly #listed = new Set<string>();
   /** Folders that hold exactly their known files. */
   readonly #unchanged = new Set<string>();
@@ -163,7 +169,7 @@ export class FolderLook {
     this.#folders = options.folders;
     this.#lister = new FolderLister(options.stat, { gates: options.gates });
     const watch = ({ path, identity }: Place): unknown => options.onFolder({ path, device: deviceOf(identity), isTreeTop: false, isLink: false });
-    this.#ahead = new ListAhead({ lister: this.#lister, folders: options.folders, watch });
+    this.#ahead = new ListAhead({ lister: this.#lister, folders: options.folders, mounts: options.mounts, watch });
     this.#isFull = options.asked === undefined;
   }
 
@@ -194,7 +200,7 @@ export class FolderLook {
     const problems = this.#problems.filter(({ path }) => !isWithin(dirname(path), this.#away));
     const leftOut = this.#folders.leftOut();
     const unreadableFolders = outermostOf(new Map([...this.#refused, ...this.#missing]));
-    return { ...files, present: this.#files, foldersGone, rootProblems, problems, unreadableFolders, leftOut, ...(guestFiles && { guestFiles }) };
+    return { ...files, present: this.#files, deadLinks: this.#deadLinks, foldersGone, rootProblems, problems, unreadableFolders, leftOut, ...(guestFiles && { guestFiles }) };
   }
 
   // --- what is there
@@ -249,6 +255,7 @@ export class FolderLook {
     if (this.#ahead.enter(path, { isNew })) await this.#options.onFolder({ path, device: deviceOf(identity), isTreeTop, isLink });
     const contents = await this.#list(place);
     if (contents === undefined) return;
+    if (isLink && contents.listing.folders.length > 0) await this.#options.mounts.addLink(path);
     const { isExcluded, rules, listing: sifted } = await this.#sift(path, contents);
     const hasSwitched = isExcluded !== this.#folders.isExcluded(path) || !areSameRules(rules, this.#folders.rulesIn(path));
     const listing = await this.#withWaysToNested(path, sifted);
@@ -267,7 +274,7 @@ export class FolderLook {
         if (!folder.link) this.#folders.addSecondName(folder);
         continue;
       }
-      const disk = diskOf(folder, place);
+      const disk = diskOf(folder, place, this.#options.mounts);
       if (disk === folder.path) this.#options.gates?.add(disk);
       // A disk has to be seen connected once for its pulling to be recognised.
       if (disk !== place.disk && !this.#folders.get(folder.path)) await this.#probe(folder.path);
@@ -354,7 +361,8 @@ export class FolderLook {
       else if (this.#fileCount++ < FILES_MAX) this.#files.set(file.path, file);
     }
     for (const problem of unreadable) this.#fail(problem);
-    // A link to a folder may lead to a disk that is away, and keeps its songs. A link to one song is one song less.
+    // A link to a folder may lead to a disk that is away, and keeps its songs. evidence.ts judges a link to one song.
+    for (const link of deadLinks) this.#deadLinks.add(link.path);
     for (const problem of deadLinks) if (this.#options.index.isPopulated(problem.path)) this.#fail(problem); else this.#problems.push(problem);
     const there = new Set(folders.map((folder) => folder.path));
     for (const known of this.#folders.childrenOf(path)) if (!there.has(known)) this.#lost.add(known);
@@ -423,8 +431,11 @@ export class FolderLook {
     for (const path of placesOf(this.#options)) {
       const known = this.#folders.get(path);
       if (!known || this.#unreadable.has(path) || !listed.some((each) => each === path || isBelow(each, path))) continue;
+      // A bind mount leaves a folder on the same device behind.
+      const isSame = (identity: string): boolean =>
+        this.#folders.isOnDeviceOfParent(path) ? identity === known.identity : deviceOf(identity) === deviceOf(known.identity);
       const reason = await stat(path).then(
-        (stats) => (deviceOf(identityOf(stats)) === deviceOf(known.identity) ? undefined : DISK_AWAY),
+        (stats) => (isSame(identityOf(stats)) ? undefined : DISK_AWAY),
         reasonOf,
       );
       if (reason === undefined) await this.#probe(path);

@@ -2,7 +2,9 @@
 // files. A place is a folder that may go and return, such as a music folder or a disk inside one.
 import { basename, dirname, resolve, sep } from 'node:path';
 import { REFUSED_FOLDERS_CHECKED_MAX } from '../../../lib/limits.ts';
+import type { DiskOf } from '../../disks/disk.ts';
 import { entriesOf } from '../../gate/entries.ts';
+import { mountPoints } from '../../gate/mounts.ts';
 import { isDiskFault, probe } from '../../gate/presence.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
@@ -11,12 +13,13 @@ import type { FolderGates } from './folder-gates.ts';
 import { type Findings, FolderLook, type FoundFolder, isBelow, isWithin, placesOf } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, reasonOf, type StatOf, statOf } from './folder.ts';
 import { KnownFolders } from './known-folders.ts';
+import { KnownMounts } from './known-mounts.ts';
 import { LookSigns } from './look-signs.ts';
 import { type Judgement, MissingFiles } from './missing-files.ts';
 import { type PlaylistPaths, playlistPathsIn } from './playlist-paths.ts';
 import { outermostOf } from './unreadable-folders.ts';
 
-export interface Look extends Omit<Findings, 'missing' | 'present'>, Judgement {
+export interface Look extends Omit<Findings, 'deadLinks' | 'missing' | 'present'>, Judgement {
   /** Whether all folders were listed, which may be more than was asked for. */
   readonly isFull: boolean;
 }
@@ -34,6 +37,8 @@ export interface FolderTreeOptions {
   readonly closing?: AbortSignal;
   readonly index: FileIndex;
   readonly stat?: StatOf;
+  readonly mountPoints?: () => ReadonlySet<string>;
+  readonly diskOf?: DiskOf | undefined;
   /** Skips files that seem to be stored only in the cloud. */
   readonly skipsPlaceholders?: boolean;
   /** Called before a new or returning folder is listed, so that a watcher started here misses nothing. */
@@ -42,7 +47,7 @@ export interface FolderTreeOptions {
 
 /** Counts the places that are away among the folders that can't be read. */
 function lookOf(findings: Findings, judgement: Judgement, { isFull }: Pick<Look, 'isFull'>): Look {
-  const { missing: _missing, present: _present, ...found } = findings;
+  const { deadLinks: _deadLinks, missing: _missing, present: _present, ...found } = findings;
   const reasons = new Map(judgement.away.map(({ path, reason }) => [path, reason]));
   const unreadable = new Set(found.rootProblems.map(({ path }) => path));
   const away = outermostOf(reasons).filter(({ path }) => !isWithin(path, unreadable));
@@ -131,6 +136,7 @@ export class FolderTree {
     return new FolderLook({
       ...this.#options,
       stat: this.#stat,
+      mounts: new KnownMounts((this.#options.mountPoints ?? mountPoints)()),
       folders: this.#folders,
       asked,
       onFolder: (folder) => {
@@ -140,15 +146,25 @@ export class FolderTree {
     }).run();
   }
 
-  /** The music folders, the disks inside them, and any other folders that are missing or can't be read. */
+  /** The music folders, the disks inside them, any other folders that are missing or can't be read, and some dead links. */
   places(): string[] {
     const refused = [...this.#folders.refused.keys()].slice(0, REFUSED_FOLDERS_CHECKED_MAX);
     const away = this.#missingFiles.away.map(({ path }) => path);
-    return [...new Set([...this.#disks(), ...this.#folders.missing.keys(), ...away, ...refused])];
+    return [
+      ...new Set([
+        ...this.#disks(),
+        ...this.#folders.missing.keys(),
+        ...away,
+        ...refused,
+        ...this.#missingFiles.deadLinks,
+      ]),
+    ];
   }
 
   /** Whether a place may have gone or returned since the last look. A readable one isn't listed, so its disk can stay asleep. */
   async needsLook(place: string): Promise<boolean> {
+    if (this.#missingFiles.deadLinks.includes(place)) return this.#stat(place).then(Boolean, () => false);
+
     const isMissing = this.#folders.missing.has(place) || this.#missingFiles.away.some(({ path }) => path === place);
     const refusal = this.#folders.refused.get(place);
     if (!isMissing && refusal !== undefined) return (await this.#whyUnreadable(place)) !== refusal;

@@ -1,8 +1,8 @@
-// Tells that something happened in a folder, not what: whoever asks looks again, so lost, doubled or reordered events do no harm.
+// Tells that something happened in a folder: whoever asks looks again, so lost, doubled or reordered events do no harm.
 //
 // Linux gets one watch per folder, since inotify is not recursive. Windows and macOS get one recursive watch per tree: Windows
 // refuses to rename a folder that has a watched folder inside it, and macOS fails beyond 4,096 watches.
-import { type FSWatcher, watch } from 'node:fs';
+import { type FSWatcher, watch, type WatchEventType } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
@@ -11,7 +11,8 @@ import { type FoundFolder, isBelow } from './folder-look.ts';
 
 export interface FolderWatchOptions {
   readonly recursive: boolean;
-  onEvent(folder: string): void;
+  /** @param moved the path of the entry that has gone or come, if that is what happened */
+  onEvent(folder: string, moved?: string): void;
   /** Something changed, and the system can't say where. Windows does this when its event buffer overflows. */
   onOverflow(): void;
   /** Called once: from then on not all folders are watched. */
@@ -33,8 +34,8 @@ export class FolderWatch {
     this.delete(folder);
     if (recursive && !isTreeTop) return;
     try {
-      const watcher = watch(pathOnDisk(folder), { persistent: false, recursive }, (_type, name) =>
-        this.#changed(folder, name),
+      const watcher = watch(pathOnDisk(folder), { persistent: false, recursive }, (type, name) =>
+        this.#changed(folder, type, name),
       );
       watcher.on('error', (error) => {
         this.delete(folder);
@@ -48,12 +49,12 @@ export class FolderWatch {
   }
 
   /** @param name the changed entry, relative to the watched folder */
-  #changed(folder: string, name: string | null): void {
+  #changed(folder: string, type: WatchEventType, name: string | null): void {
     const { recursive, onEvent, onOverflow } = this.#options;
-    if (!recursive) return onEvent(folder);
-    if (name === null) return onOverflow();
+    if (name === null) return recursive ? onOverflow() : onEvent(folder);
     const path = resolve(folder, name);
-    onEvent(isBelow(path, folder) ? dirname(path) : folder);
+    if (!isBelow(path, folder)) return onEvent(folder);
+    onEvent(dirname(path), type === 'rename' ? path : undefined);
   }
 
   delete(folder: string): void {

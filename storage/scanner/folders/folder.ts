@@ -56,6 +56,8 @@ export interface SeenFile {
   readonly device: number;
   /** It has a size but takes no disk space, like the files that OneDrive and iCloud download when they are opened. */
   readonly isPlaceholder: boolean;
+  /** It is a link to a file on another device than its folder. */
+  readonly isOnOtherDisk?: boolean;
   /** See `Place.disk`. */
   readonly disk: string;
   /** Identifies the state of the folder's cue sheets (`stampSheets`). Missing if it has none. */
@@ -223,7 +225,7 @@ export async function isEmptyOfMusic(folder: string): Promise<boolean> {
   return !entries.some(isMusic) && stubbedIn(entries).length === 0;
 }
 
-export async function listFolder({ path: folder, disk }: Place, entries: readonly FolderEntry[], statOf: StatOf): Promise<Listing> {
+export async function listFolder({ path: folder, identity, disk }: Place, entries: readonly FolderEntry[], statOf: StatOf): Promise<Listing> {
   const files: SeenFile[] = [];
   const folders: SeenFolder[] = [];
   const deadLinks: Problem[] = [];
@@ -237,7 +239,8 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
       else if (stats.isFile() && isAudioName(entry.name)) {
         const isPlaceholder = isPlaceholderFile(stats);
         if (await isLookalike(path, isPlaceholder)) return;
-        files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, disk });
+        const isOnOtherDisk = link && String(stats.dev) !== deviceOf(identity);
+        files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, isOnOtherDisk, disk });
       }
     } catch (error) {
       const deadLink = LINK_REASONS[codeOf(error) ?? ''];

@@ -4,6 +4,7 @@ import { hasBackupName } from '../../disks/backup-root.ts';
 import { deviceOf, type Listing, type Place, type SeenFolder } from './folder.ts';
 import type { FolderLister } from './folder-lister.ts';
 import type { KnownFolders } from './known-folders.ts';
+import type { KnownMounts } from './known-mounts.ts';
 
 /** The subfolders of one folder that are listed together. */
 export const SIBLINGS_AHEAD = 32;
@@ -14,6 +15,7 @@ const FOLDERS_PER_LEVEL_MAX = 256;
 interface ListAheadOptions {
   readonly lister: Pick<FolderLister, 'forget' | 'isInBulk' | 'listAhead'>;
   readonly folders: KnownFolders;
+  readonly mounts: KnownMounts;
   /** As `FolderLookOptions.onFolder`. */
   readonly watch: (place: Place) => unknown;
 }
@@ -70,6 +72,7 @@ export class ListAhead {
   /** Links and mounts may hang, and a folder with two paths is only visited under one. */
   #isPlain({ path, identity, link }: SeenFolder, parent: Place): boolean {
     const owner = this.#options.folders.ownerOf(identity) ?? path;
-    return !link && owner === path && deviceOf(identity) === deviceOf(parent.identity);
+    const isMount = this.#options.mounts.has(path) || deviceOf(identity) !== deviceOf(parent.identity);
+    return !link && !isMount && owner === path;
   }
 }

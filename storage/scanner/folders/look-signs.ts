@@ -6,12 +6,15 @@ import type { Signs } from './missing-files.ts';
 export class LookSigns {
   /** Each holds the value of `#count` at which a path was last added. */
   readonly #events = new Map<string, number>();
+  readonly #moved = new Map<string, number>();
   readonly #removed = new Map<string, number>();
   readonly #givenUp = new Map<string, number>();
   #count = 0;
 
-  addEvent(folder: string): void {
+  /** @param moved the entry of the folder that has gone or come, if that is what happened */
+  addEvent(folder: string, moved?: string): void {
     this.#events.set(folder, ++this.#count);
+    if (moved !== undefined) this.#moved.set(moved, this.#count);
   }
 
   /** @param path a file, or a folder with everything in it */
@@ -29,6 +32,7 @@ export class LookSigns {
     const removed = new Set(this.#removed.keys());
     return {
       events: new Set(this.#events.keys()),
+      moved: new Set(this.#moved.keys()),
       isConfirmed: (path, place) => this.#givenUp.has(place) || isWithin(path, removed),
     };
   }
@@ -42,6 +46,7 @@ export class LookSigns {
 
     return (asked) => {
       drop(this.#events, (folder) => asked?.has(folder) ?? true);
+      drop(this.#moved, (path) => asked?.has(dirname(path)) ?? true);
       drop(this.#removed, (path) => asked?.has(dirname(path)) ?? true);
       drop(this.#givenUp, () => asked === undefined);
     };

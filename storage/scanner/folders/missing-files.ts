@@ -1,6 +1,7 @@
 // Gathers the facts about the files that a look didn't find, and has evidence.ts judge them place by place.
 import { dirname, resolve, sep } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
+import { type DiskOf, UNKNOWN_DISK } from '../../disks/disk.ts';
 import { lookUpStats } from '../../gate/look-up.ts';
 import { judgeOf, type PlaceFacts, type Survivor } from './evidence.ts';
 import { type FileIndex, isAlike } from './file-index.ts';
@@ -19,11 +20,15 @@ export interface MissingFilesOptions {
   readonly former?: readonly string[];
   readonly index: FileIndex;
   readonly folders: KnownFolders;
+  /** Without it, no disk is taken for a pool. */
+  readonly diskOf?: DiskOf | undefined;
 }
 
 export interface Signs {
   /** The folders in which the watcher has just reported changes. */
   readonly events: ReadonlySet<string>;
+  /** The files and folders that it has seen go or come. */
+  readonly moved: ReadonlySet<string>;
   /** Whether this program removed a file, or a person gave up the songs of its place. */
   readonly isConfirmed: (path: string, place: string) => boolean;
 }
@@ -40,6 +45,9 @@ export interface Judgement {
   readonly unshared: ReadonlySet<string>;
   /** Songs that are lost from now on, with their places. */
   readonly lost: ReadonlyMap<string, string>;
+  /** The songs among `gone` that nobody saw going from a disk that may be a pool, with their places, disk by disk. A pool
+   *  can lose one drive while the files on the others stay unchanged, so vanished-songs.ts has the last word. */
+  readonly vanished: readonly ReadonlyMap<string, string>[];
   /** Lost songs that are back at their paths. */
   readonly returned: readonly string[];
   readonly away: readonly AwayPlace[];
@@ -57,10 +65,14 @@ interface PlaceCase {
   readonly paths: readonly string[];
   readonly facts: Omit<PlaceFacts, 'survivors'> & { readonly survivors: readonly FoundAgain[] };
   readonly signs: Signs;
+  readonly deadLinks: ReadonlySet<string>;
 }
 
 interface PlaceJudgement extends Pick<Judgement, 'away' | 'gone'> {
+  readonly place: string;
   readonly lost: readonly [path: string, place: string][];
+  /** The songs among `gone` that nobody saw going. */
+  readonly unwatched: readonly string[];
 }
 
 export class MissingFiles {
@@ -71,6 +83,7 @@ export class MissingFiles {
   #identities = new Map<string, string | null>();
   #former: readonly string[];
   #away: readonly AwayPlace[] = [];
+  #deadLinks: readonly string[] = [];
 
   constructor(options: MissingFilesOptions) {
     this.#options = options;
@@ -79,6 +92,11 @@ export class MissingFiles {
 
   get away(): readonly AwayPlace[] {
     return this.#away;
+  }
+
+  /** One dead link to a song for each place that has any. Its disk's return causes no event, so it has to be polled. */
+  get deadLinks(): readonly string[] {
+    return this.#deadLinks;
   }
 
   addPlace(path: string, { isLink }: { readonly isLink: boolean }): void {
@@ -90,7 +108,9 @@ export class MissingFiles {
     const judgement = await this.#judge(findings, signs);
     const wasAway = ({ path }: AwayPlace): boolean => this.#away.some((place) => place.path === path);
     const hasReturned = ({ path }: AwayPlace): boolean => !this.#isVacant(path);
-    if (judgement.lost.size > 0 || !judgement.away.every(wasAway) || this.#away.some(hasReturned)) return undefined;
+    if (judgement.lost.size > 0 || judgement.vanished.length > 0) return undefined;
+    if (!judgement.away.every(wasAway) || this.#away.some(hasReturned)) return undefined;
+    if (this.#deadLinks.some((link) => findings.present.has(link))) return undefined;
 
     this.#remember();
     return { ...judgement, away: this.#away };
@@ -99,6 +119,9 @@ export class MissingFiles {
   async judgeAll(findings: Findings, signs: Signs): Promise<Judgement> {
     const judgement = await this.#judge(findings, signs);
     this.#away = judgement.away;
+    const deadLinks = findings.missing.filter((path) => findings.deadLinks.has(path));
+    this.#deadLinks = Array.from(groupBy(deadLinks, this.#placeFinder()).values(), (links) => links[0] as string);
+
     // A former music folder inside a present one is an ordinary folder from now on.
     this.#former = this.#former.filter((folder) => !this.#isShared(folder));
     this.#remember();
@@ -108,7 +131,8 @@ export class MissingFiles {
   async #judge(findings: Findings, signs: Signs): Promise<Judgement> {
     const { index } = this.#options;
     const returned = this.#returned(findings);
-    if (findings.missing.length === 0) return { gone: [], unshared: new Set(), lost: new Map(), returned, away: [] };
+    if (findings.missing.length === 0)
+      return { gone: [], unshared: new Set(), lost: new Map(), vanished: [], returned, away: [] };
 
     const placeOf = this.#placeFinder();
     const unshared = await this.#inFormerFolders(findings.missing, placeOf);
@@ -124,37 +148,60 @@ export class MissingFiles {
     const places = Array.from(groupBy(missing, placeOf), ([place, paths]) => {
       const history = this.#historyOf(place, placeOf);
       const facts = { history, isVacant: this.#isVacant(place), survivors: survivors.get(place) ?? [] };
-      return this.#judgePlace({ place, paths, facts, signs });
+      return this.#judgePlace({ place, paths, facts, signs, deadLinks: findings.deadLinks });
     });
 
     return {
       gone: [...existing, ...places.flatMap(({ gone }) => gone)],
       unshared: existing,
       lost: new Map(places.flatMap(({ lost }) => lost).filter(([path]) => !existing.has(path))),
+      vanished: await this.#vanishedFromPools(places),
       returned,
       away: places.flatMap(({ away }) => away),
     };
   }
 
-  #judgePlace({ place, paths, facts, signs }: PlaceCase): PlaceJudgement {
+  /** A share may be a pool of drives, and so may a disk that the system can't identify, such as mergerfs. */
+  async #vanishedFromPools(places: readonly PlaceJudgement[]): Promise<Judgement['vanished']> {
+    const { diskOf } = this.#options;
+    const byDisk = new Map<string, Map<string, string>>();
+    for (const { place, unwatched } of places) {
+      const disk = unwatched.length > 0 && (await diskOf?.(place).catch(() => UNKNOWN_DISK));
+      if (!disk || (!disk.isShare && disk.ids.length > 0)) continue;
+      const songs = byDisk.getOrInsert(`${disk.ids.toSorted().join()} ${disk.volume}`, new Map());
+      for (const path of unwatched) songs.set(path, place);
+    }
+    return [...byDisk.values()];
+  }
+
+  #judgePlace({ place, paths, facts, signs, deadLinks }: PlaceCase): PlaceJudgement {
     const { index } = this.#options;
     const judge = judgeOf(facts);
-    const verdicts = groupBy(paths, (path) => {
-      const lostFrom = index.lost.placeOf(path);
-      const isConfirmed = signs.isConfirmed(path, lostFrom ?? place);
-      return judge({ isConfirmed, wasLost: lostFrom !== undefined, hasEvent: isWithin(dirname(path), signs.events) });
-    });
+    const isConfirmed = (path: string): boolean => signs.isConfirmed(path, index.lost.placeOf(path) ?? place);
+    const verdicts = groupBy(paths, (path) =>
+      judge({
+        isConfirmed: isConfirmed(path),
+        wasLost: index.lost.placeOf(path) !== undefined,
+        hasEvent: isWithin(dirname(path), signs.events),
+        isDeadLink: deadLinks.has(path),
+      }),
+    );
 
     const isSong = (path: string): boolean => index.get(path)?.song === true;
     const isUnmarkedSong = (path: string): boolean => isSong(path) && index.lost.placeOf(path) === undefined;
     const lost = verdicts.get('lost') ?? [];
     const newlyLost = lost.filter(isUnmarkedSong);
     // A new disk may have another song under a known path, which only shows once the file has been read.
-    const changed = newlyLost.length > 0 ? facts.survivors.filter(({ known, seen }) => !isAlike(known, seen)) : [];
+    const mayBeNewDisk = newlyLost.some((path) => !deadLinks.has(path));
+    const changed = mayBeNewDisk ? facts.survivors.filter(({ known, seen }) => !isAlike(known, seen)) : [];
 
+    const deleted = verdicts.get('deleted') ?? [];
+    const wasWatched = (path: string): boolean => facts.history === 'stayed' && isWithin(path, signs.moved);
     const away = verdicts.get('away');
     return {
-      gone: [...(verdicts.get('deleted') ?? []), ...lost.filter((path) => !isSong(path))],
+      place,
+      unwatched: deleted.filter((path) => isSong(path) && !isConfirmed(path) && !wasWatched(path)),
+      gone: [...deleted, ...lost.filter((path) => !isSong(path))],
       lost: [...newlyLost, ...changed.map(({ from }) => from).filter(isUnmarkedSong)].map((path) => [path, place]),
       away: away ? [{ path: place, reason: this.#whyAway(place), songs: away.filter(isUnmarkedSong).length }] : [],
     };

@@ -15,7 +15,7 @@ export type PackedListing = readonly [
 /** In the order of the request, which it may not exhaust. Undefined stands for a folder that couldn't be listed. */
 export type ListReply = readonly (PackedListing | undefined)[];
 
-const NUMBERS_PER_FILE = 6;
+const NUMBERS_PER_FILE = 7;
 
 const EMPTY: Listing = {
   files: [],
@@ -47,7 +47,15 @@ export function packListing(listing: Listing): PackedListing {
 
   const numbers: number[] = [];
   for (const file of files)
-    numbers.push(file.sizeBytes, file.mtimeMs, file.ctimeMs, file.inode, file.device, Number(file.isPlaceholder));
+    numbers.push(
+      file.sizeBytes,
+      file.mtimeMs,
+      file.ctimeMs,
+      file.inode,
+      file.device,
+      Number(file.isPlaceholder),
+      Number(file.isOnOtherDisk),
+    );
   return [rest, common, files.map(({ path }) => path), numbers];
 }
 
@@ -62,6 +70,7 @@ export function unpackListing([rest, common, paths, numbers]: PackedListing): Li
       inode: numbers[at + 3]!,
       device: numbers[at + 4]!,
       isPlaceholder: numbers[at + 5] === 1,
+      isOnOtherDisk: numbers[at + 6] === 1,
       ...common,
     };
   });

@@ -9,14 +9,15 @@ export interface WatchRequest {
 
 export type WatchNews =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'added' | 'changed'; readonly path: string }
+  | { readonly kind: 'added'; readonly path: string }
+  | { readonly kind: 'changed'; readonly path: string; readonly moved: string | undefined }
   | { readonly kind: 'failed'; readonly code: string };
 
 const send = (news: WatchNews): void => parentPort?.postMessage(news);
 
 const watch = new FolderWatch({
   recursive: false,
-  onEvent: (path) => send({ kind: 'changed', path }),
+  onEvent: (path, moved) => send({ kind: 'changed', path, moved }),
   onOverflow() {},
   onFailure: (code) => send({ kind: 'failed', code }),
 });

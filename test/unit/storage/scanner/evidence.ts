@@ -30,8 +30,11 @@ const CASES: readonly [string, Partial<PlaceFacts>, Partial<MissingFile>, Verdic
   ['another file was copied back with its time', withFile({ ctimeMs: 300 }), {}, 'lost'],
   ['another file is unchanged on exFAT', ON_EXFAT, {}, 'deleted'],
   ['another file was restored to a new exFAT disk', { ...ON_EXFAT, history: 'was-away' }, {}, 'lost'],
-  ['another file is due to be read again', withFile({}, { ctimeMs: NaN }), {}, 'deleted'],
-  ['a copy is due to be read again', withFile({ inode: 8 }, { ctimeMs: NaN }), {}, 'lost'],
+  ['another file has the same inode, but no known ctime', withFile({}, { ctimeMs: NaN }), {}, 'lost'],
+  ['a new exFAT disk repeats an inode', { ...withFile({ ctimeMs: 100 }), history: 'was-away' }, {}, 'lost'],
+  ['only a link to another disk is unchanged', withFile({ isOnOtherDisk: true }), {}, 'lost'],
+  ['it is a dead link', { ...withFile({}), history: 'stayed' }, { isDeadLink: true, hasEvent: true }, 'lost'],
+  ['it is a dead link that was given up', {}, { isDeadLink: true, isConfirmed: true }, 'deleted'],
   ['another lost file has returned', withFile({}, { lostFrom: '/music' }), {}, 'lost'],
   ['it was lost already', { ...withFile({}), history: 'stayed' }, { wasLost: true, hasEvent: true }, 'lost'],
 ];
@@ -39,5 +42,5 @@ const CASES: readonly [string, Partial<PlaceFacts>, Partial<MissingFile>, Verdic
 for (const [condition, place, file, verdict] of CASES)
   t.test(`a missing file is ${verdict} if ${condition}`, async (t) => {
     const judge = judgeOf({ history: 'unknown', isVacant: false, survivors: [], ...place });
-    t.equal(judge({ isConfirmed: false, hasEvent: false, wasLost: false, ...file }), verdict);
+    t.equal(judge({ isConfirmed: false, hasEvent: false, wasLost: false, isDeadLink: false, ...file }), verdict);
   });

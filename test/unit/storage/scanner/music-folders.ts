@@ -14,6 +14,7 @@ import { stat } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import t, { type Test } from 'tap';
 import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
+import { ENTRIES_WITHOUT_WORKER } from '../../../../storage/scanner/folders/folder-lister.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 import { LookSigns } from '../../../../storage/scanner/folders/look-signs.ts';
 
@@ -32,6 +33,8 @@ class Music {
   readonly watched: string[] = [];
   /** What the disk says of a file or folder; a test may change it. */
   disk: (stats: Stats, path: string) => Partial<Stats> = () => ({});
+  /** The system's list of mount points. */
+  readonly mounts = new Set<string>();
   readonly #signs = new LookSigns();
   #tree: FolderTree;
 
@@ -116,6 +119,7 @@ class Music {
       roots: [this.folder],
       index: this.index,
       signs: this.#signs,
+      mountPoints: () => this.mounts,
       onFolder: ({ path }) => this.watched.push(path.slice(this.folder.length + 1).replaceAll(sep, '/')),
       stat: async (path) => {
         const stats = await stat(path);
@@ -434,6 +438,27 @@ t.test('a link that is deleted while it is watched takes its songs along', async
   rmSync(music.at('link'));
   t.strictSame(await music.notice(''), ['gone link/a.mp3']);
 });
+
+for (const [where, mountPoint, folder] of [
+  ['a music folder', 'Bound', 'Bound'],
+  ['a linked folder', '../other/Bound', 'link/Bound'],
+] as const)
+  t.test(`a bind mount from the same disk keeps its songs when it is unmounted from ${where}`, async (t) => {
+    // With so many files, folders are listed ahead.
+    const bystanders = Array.from({ length: ENTRIES_WITHOUT_WORKER + 1 }, (_, i) => `${i}.mp3`);
+    const music = new Music(t, ...bystanders, '../other/b.mp3', `${mountPoint}/Album/a.mp3`);
+    symlinkSync(music.beside('other'), music.at('link'), 'junction');
+    music.mounts.add(music.at(mountPoint));
+    await music.look();
+
+    music.mounts.clear();
+    renameSync(music.at(mountPoint), music.beside('source'));
+    mkdirSync(music.at(mountPoint));
+    const missing = [`missing: ${folder} is on a disk that is missing; its songs are kept`];
+    t.strictSame(await music.look(), missing);
+    music.restart();
+    t.strictSame(await music.look(), missing);
+  });
 
 t.test('a linked folder is judged apart from the folder around it', async (t) => {
   const music = new Music(t, 'local.mp3', 'old.mp3', '../usb/a.mp3');

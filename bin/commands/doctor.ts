@@ -12,7 +12,7 @@ import type { Millis } from '../../lib/time.ts';
 import { type Examination, examine, membersIn } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
-import { isLaptop } from '../../peer/recommendations/battery.ts';
+import { isLaptop } from '../../lib/system/battery.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
 import { folderToExamine } from '../demo/find.ts';

@@ -8,7 +8,7 @@ import { keepHeapSmall, limitHeapGrowth, withDefaultHeap } from '../../lib/syste
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
-import { isLaptop } from '../../peer/recommendations/battery.ts';
+import { isLaptop } from '../../lib/system/battery.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
 import { confirmHomeFolder } from '../confirm-home.ts';

@@ -2,7 +2,7 @@
 import { cpus, platform } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
-import { createBatteryCheck } from './battery.ts';
+import { createBatteryCheck } from '../../lib/system/battery.ts';
 
 /** Reason why work waits. */
 export type WaitReason = 'music' | 'busy' | 'battery';

@@ -1,9 +1,9 @@
 // Detects whether this computer has a battery, and whether it is running on it.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { outputOf } from '../../lib/launcher/spawn.ts';
-import { type PowerShell, runPowerShell } from '../../lib/system/powershell.ts';
-import { type Millis, systemClock } from '../../lib/time.ts';
+import { outputOf } from '../launcher/spawn.ts';
+import { type PowerShell, runPowerShell } from './powershell.ts';
+import { type Millis, systemClock } from '../time.ts';
 
 const POWER_LINE_STATUS =
   'Add-Type -AssemblyName System.Windows.Forms; [System.Windows.Forms.SystemInformation]::PowerStatus.PowerLineStatus';
@@ -76,18 +76,31 @@ async function onMacBattery({ pmset }: PowerSystem): Promise<boolean> {
   return (await pmset()).includes("'Battery Power'");
 }
 
+/** A USB-C port also says "Discharging" while it powers a disk, and so may a full battery beside its charger. */
 async function onLinuxBattery(folder: string): Promise<boolean> {
-  return (await linuxSupplies(folder)).some(({ status }) => status === 'Discharging');
+  const supplies = await linuxSupplies(folder);
+  const hasCharger = supplies.some(
+    ({ type, isOnline, isDischarging }) => type !== 'Battery' && isOnline && !isDischarging,
+  );
+  return !hasCharger && supplies.some(({ type, isDischarging }) => type === 'Battery' && isDischarging);
 }
 
-/** Lists the batteries and chargers that power the computer itself. */
-async function linuxSupplies(folder: string): Promise<{ readonly type: string; readonly status: string }[]> {
-  const describe = async (name: string) => {
+interface Supply {
+  readonly type: string;
+  readonly isOnline: boolean;
+  readonly isDischarging: boolean;
+}
+
+/** Lists the batteries and chargers that belong to the computer itself. */
+async function linuxSupplies(folder: string): Promise<Supply[]> {
+  const describe = async (name: string): Promise<Supply[]> => {
     const read = async (file: string): Promise<string> =>
       (await readFile(join(folder, name, file), 'utf8').catch(() => '')).trim();
-    return { type: await read('type'), status: await read('status'), scope: await read('scope') };
+    // Linux also lists a wireless mouse, and the empty battery socket of a board.
+    if ((await read('scope')) === 'Device' || (await read('present')) === '0') return [];
+
+    const isOnline = Number(await read('online')) > 0;
+    return [{ type: await read('type'), isOnline, isDischarging: (await read('status')) === 'Discharging' }];
   };
-  const all = await Promise.all((await readdir(folder)).map(describe));
-  // A wireless mouse is listed here too, with the scope "Device".
-  return all.filter(({ scope }) => scope !== 'Device');
+  return (await Promise.all((await readdir(folder)).map(describe))).flat();
 }

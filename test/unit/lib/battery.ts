@@ -1,30 +1,6 @@
-// How busy a machine is and whether it runs on battery power, with the system's answers supplied by the tests.
+// Whether a computer has a battery and runs on it, with the system's answers supplied by the tests.
 import t from 'tap';
-import { createLoadMeter } from '../../../peer/coordination/load.ts';
-import { createBatteryCheck, isLaptop, type PowerSystem } from '../../../peer/recommendations/battery.ts';
-
-t.test('on Windows, load follows sustained CPU usage and ignores a short burst', async (t) => {
-  const times = { busy: 0, total: 1_000_000 };
-  const meter = createLoadMeter('win32', () => ({ ...times }));
-  let now = 0;
-  const run = (seconds: number, usage: number): number => {
-    for (let i = 0; i < seconds; i += 1) {
-      times.busy += 1_000 * usage;
-      times.total += 1_000;
-      meter((now += 1_000));
-    }
-    return meter(now);
-  };
-  t.equal(run(60, 0), 0);
-  t.ok(run(5, 1) < 0.1);
-  t.ok(run(180, 1) > 0.9);
-  t.ok(run(180, 0) < 0.1);
-});
-
-t.test('processor times that are missing or stand still give a load of 0', async (t) => {
-  const meter = createLoadMeter('win32', () => ({ busy: 0, total: 0 }));
-  t.same([meter(0), meter(10_000)], [0, 0]);
-});
+import { createBatteryCheck, isLaptop, type PowerSystem } from '../../../lib/system/battery.ts';
 
 const linux: PowerSystem = {
   platform: 'linux',
@@ -53,20 +29,39 @@ t.test('Windows is on battery while its power line is offline, and is asked only
 });
 
 t.test('on Linux, the battery of a laptop counts and that of a mouse does not', async (t) => {
-  const mouse = { status: 'Discharging\n', scope: 'Device\n' };
-  const folder = t.testdir({ laptop: { mouse, BAT0: { status: 'Discharging\n' } }, desktop: { mouse: { ...mouse } } });
+  const mouse = { type: 'Battery\n', status: 'Discharging\n', scope: 'Device\n' };
+  const folder = t.testdir({
+    laptop: { mouse, BAT0: { type: 'Battery\n', status: 'Discharging\n' } },
+    desktop: { mouse: { ...mouse } },
+  });
   const isOnBattery = (name: string): Promise<boolean> =>
     createBatteryCheck({ ...linux, supplies: `${folder}/${name}` })();
   t.same(await Promise.all(['laptop', 'desktop', 'missing'].map(isOnBattery)), [true, false, false]);
 });
 
+t.test('on Linux, a laptop that powers a USB-C disk is on battery only without a charger', async (t) => {
+  const port = () => ({ type: 'USB\n', scope: 'System\n', status: 'Discharging\n', online: '1\n' });
+  const battery = (status: string) => ({ type: 'Battery\n', status: `${status}\n` });
+  const charger = (online: number) => ({ type: 'Mains\n', online: `${online}\n` });
+  const folder = t.testdir({
+    full: { port: port(), BAT0: battery('Full'), AC: charger(1) },
+    resting: { port: port(), BAT0: battery('Discharging'), AC: charger(1) },
+    unplugged: { port: port(), BAT0: battery('Discharging'), AC: charger(0) },
+  });
+  const isOnBattery = (name: string): Promise<boolean> =>
+    createBatteryCheck({ ...linux, supplies: `${folder}/${name}` })();
+  t.same(await Promise.all(['full', 'resting', 'unplugged'].map(isOnBattery)), [false, false, true]);
+});
+
 t.test('on Linux, a laptop has a battery of its own, even while it is charging', async (t) => {
   const folder = t.testdir({
     laptop: { AC: { type: 'Mains\n' }, BAT0: { type: 'Battery\n', status: 'Full\n' } },
+    board: { 'axp20x-battery': { type: 'Battery\n', present: '0\n' } },
     desktop: { mouse: { type: 'Battery\n', scope: 'Device\n' }, ups: { type: 'UPS\n', status: 'Discharging\n' } },
   });
   const is = (name: string, env = {}): Promise<boolean> => isLaptop(env, { ...linux, supplies: `${folder}/${name}` });
   t.same([await is('laptop'), await is('desktop'), await is('missing')], [true, false, false]);
+  t.equal(await is('board'), false, 'an empty battery socket');
   t.equal(await is('laptop', { SPOTIFY_PEER_CONTAINER: 'music' }), false, 'a container on a laptop');
   t.equal(await is('laptop', { SPOTIFY_PEER_SIMULATED_COMPUTER: '1' }), false, 'the demo on a laptop');
 });

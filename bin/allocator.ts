@@ -9,6 +9,9 @@ const RESTARTED_AS = 'spotify-peer';
 /** As in `--network-key <(pass show house)`, which the shell turns into such a path. */
 const DESCRIPTOR_PATH = /\/(dev|proc\/\w+)\/fd\/\d/;
 
+/** The C library's loader, through which an old system can run Node. It then takes Node's place as `execPath`. */
+const LOADER_PATH = /\/ld[-.][^/]*\bso(\.\d+)?$/;
+
 type Program = Pick<
   NodeJS.Process,
   'argv' | 'argv0' | 'channel' | 'env' | 'execArgv' | 'execPath' | 'execve' | 'platform'
@@ -22,6 +25,7 @@ export function restartWithAllocatorSettings(program: Program = process): void {
   // Node would close a channel to the parent process, and the other descriptors that it has inherited.
   const needsDescriptor = channel !== undefined || argv.some((argument) => DESCRIPTOR_PATH.test(argument));
   if (platform !== 'linux' || !argv.includes('start') || hasSettings || needsDescriptor) return;
+  if (LOADER_PATH.test(execPath)) return;
 
   try {
     program.execve?.(execPath, [RESTARTED_AS, ...execArgv, ...argv.slice(1)], { ...env, ...ALLOCATOR_SETTINGS });

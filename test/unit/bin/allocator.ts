@@ -34,6 +34,8 @@ t.test('it is not run again if that would gain nothing, lose its parent or its j
     { argv: ['/bin/node', 'peer.js', 'start', '--network-key', '/proc/self/fd/11'] },
     { argv: ['/bin/node', 'peer.js', 'start', '--network-key=/dev/fd/3'] },
     { argv0: 'spotify-peer' },
+    { execPath: '/opt/glibc/lib/ld-linux-x86-64.so.2' },
+    { execPath: '/opt/glibc/lib/ld-2.28.so' },
   ];
   for (const changes of cases) t.equal(restartOf(changes), undefined, JSON.stringify(changes));
 });

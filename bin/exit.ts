@@ -1,5 +1,6 @@
 // How a command ends when it fails: one clear line on stderr, and a code for scripts.
 import { codeOf, sentenceOf, unwrapped } from '../lib/errors.ts';
+import { printable } from '../lib/text/printable.ts';
 import { messageText } from './output/advice.ts';
 
 export const FAILED = 1;
@@ -15,7 +16,7 @@ const CODES: Readonly<Record<string, number>> = { BAD_USAGE: USAGE, ADDRESS_INVA
 
 export function fail(thrown: unknown, { debug }: { readonly debug: boolean }): void {
   const error = unwrapped(thrown);
-  const message = messageText(sentenceOf(error));
+  const message = messageText(sentenceOf(error)).split('\n').map(printable).join('\n');
   process.stderr.write(debug && error instanceof Error ? `${error.stack}\n` : `spotify-peer: ${message}\n`);
   for (let cause = (error as Error).cause; debug && cause; cause = (cause as Error).cause) process.stderr.write(`caused by ${(cause as Error).stack ?? cause}\n`);
   process.exitCode = CODES[codeOf(error) ?? ''] ?? FAILED;

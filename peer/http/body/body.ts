@@ -3,6 +3,8 @@
 import { Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import type { FastifyReply } from 'fastify';
+import { sentenceOf } from '../../../lib/errors.ts';
+import type { Log } from '../../../lib/log.ts';
 import { hasParts, jsonParts, type Part } from './parts.ts';
 
 /** A body of this length or more is streamed. Until then, a failure can still be answered as one. */
@@ -18,18 +20,23 @@ type Text = string | Buffer;
 export class TextStream extends Readable {
   readonly #chunks: AsyncGenerator<Text, void>;
   readonly #reply: FastifyReply;
+  readonly #log: Log;
   #count = 0;
 
-  constructor(first: Text, rest: AsyncGenerator<Text, void>, reply: FastifyReply) {
+  constructor(first: Text, rest: AsyncGenerator<Text, void>, reply: FastifyReply, log: Log) {
     super({ objectMode: true, highWaterMark: 1 });
     this.#chunks = rest;
     this.#reply = reply;
+    this.#log = log;
     this.push(first);
   }
 
   override _read(): void {
     // The status has been decided, so only a broken connection can tell the client that the body is incomplete.
-    this.#pushNext().catch(() => this.#reply.raw.destroy());
+    this.#pushNext().catch((error: unknown) => {
+      this.#log('trouble', { what: 'cannot finish sending a long list', why: sentenceOf(error) });
+      this.#reply.raw.destroy();
+    });
   }
 
   async #pushNext(): Promise<void> {
@@ -78,18 +85,18 @@ async function* chunksOf(parts: readonly Part[]): AsyncGenerator<Text, void> {
   if (texts.length > 0) yield take();
 }
 
-export async function bodyOf(parts: readonly Part[], reply: FastifyReply): Promise<Text | TextStream> {
+export async function bodyOf(parts: readonly Part[], reply: FastifyReply, log: Log): Promise<Text | TextStream> {
   if (parts.every((part) => typeof part === 'string')) return parts.join('');
 
   const chunks = chunksOf(parts);
   const first = (await chunks.next()).value ?? '';
-  return first.length < STREAMED_LENGTH_MIN ? first : new TextStream(first, chunks, reply);
+  return first.length < STREAMED_LENGTH_MIN ? first : new TextStream(first, chunks, reply, log);
 }
 
 /** The body for what an API handler has returned. Anything without a long list is left to Fastify. */
-export async function apiBodyOf(response: unknown, reply: FastifyReply): Promise<unknown> {
+export async function apiBodyOf(response: unknown, reply: FastifyReply, log: Log): Promise<unknown> {
   if (!hasParts(response)) return response;
-  const body = await bodyOf(jsonParts(response), reply);
+  const body = await bodyOf(jsonParts(response), reply, log);
   reply.type('application/json; charset=utf-8');
   return body;
 }

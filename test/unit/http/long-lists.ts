@@ -18,20 +18,21 @@ const LINE = 'x'.repeat(1_000);
 const numbers = (length: number): number[] => Array.from({ length }, (_, i) => i);
 
 async function textOf(parts: readonly Part[]): Promise<string> {
-  const body = await bodyOf(parts, REPLY);
+  const body = await bodyOf(parts, REPLY, () => undefined);
   return body instanceof TextStream ? text(body) : body.toString();
 }
 
 /** The path is one whose responses are compressed. */
 async function serve(t: Test, list: LazyList<unknown>) {
   const server = fastify({ forceCloseConnections: true }).addHook('onSend', compressResponse);
-  server.get('/rest/list', (_request, reply) => apiBodyOf({ list }, reply));
+  const logged: unknown[] = [];
+  server.get('/rest/list', (_request, reply) => apiBodyOf({ list }, reply, (_event, facts) => void logged.push(facts)));
   const url = `${await server.listen({ host: '127.0.0.1', port: 0 })}/rest/list`;
   t.teardown(() => server.close());
 
   const request = (coding = 'identity'): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => get(url, { headers: { 'accept-encoding': coding } }, resolve).on('error', reject));
-  return { server: server.server, request };
+  return { server: server.server, request, logged };
 }
 
 t.test('lazy lists and long arrays are written like any array, whichever items are left out', async (t) => {
@@ -107,9 +108,10 @@ for (const coding of ['identity', 'gzip']) {
       if (i === failingItem) throw new Error('failed');
       return LINE;
     });
-    const { request } = await serve(t, list);
+    const { request, logged } = await serve(t, list);
     t.equal((await request(coding)).statusCode, 500);
 
     for (failingItem of [100, 4_000]) await t.rejects(request(coding).then(text), { code: 'ECONNRESET' });
+    t.match(logged, [{ why: 'failed' }, { why: 'failed' }], 'the late ones are logged');
   });
 }

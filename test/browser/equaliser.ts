@@ -66,6 +66,49 @@ appTest('changes do not click, and flat changes no sample', async (t, watch) => 
   t.strictSame([before, after], [0, 0], 'the samples are untouched before and afterwards');
 });
 
+appTest('the estimate of how loud a setting is matches the rendered sound', async (t, watch) => {
+  const call = await renderer(watch);
+  for (const setting of EXTREMES) {
+    const errorDb = (await call<number>('levelDbOf', setting)) - (await call<number>('chordGainDb', setting));
+    t.ok(Math.abs(errorDb) < 0.5, `${JSON.stringify(setting)} is off by ${errorDb.toFixed(2)} dB`);
+  }
+});
+
+appTest('the volume makes up for every change, also in another tab and while muted', async (t, watch) => {
+  const boostDb = await (await renderer(watch))<number>('levelDbOf', { bass: 8, treble: 8 });
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Anna' });
+  const tab = await page.context().newPage();
+  await tab.goto(`${peer.httpUrl}/settings`);
+
+  const volumeBecomes = async (db: number, claim: string): Promise<void> => {
+    const read = async (): Promise<number> => 20 * Math.log10(await page.evaluate('Number(localStorage.volume)'));
+    await until(claim, read, (now) => Math.abs(now - db) < 0.2);
+    t.pass(claim);
+  };
+  const boost = async (): Promise<void> => {
+    for (const name of ['Bass', 'Treble']) await page.getByRole('slider', { name }).fill('8');
+  };
+  const reset = page.getByRole('button', { name: 'Reset', exact: true });
+  const mute = page.locator('.player').getByRole('button', { name: 'Mute' });
+
+  await page.locator('.player').getByRole('slider', { name: 'Volume' }).fill('0.2');
+  const quietDb = 20 * Math.log10(0.2);
+  await boost();
+  await volumeBecomes(quietDb - boostDb, 'a boost raises the volume by what it takes off');
+  await tab.getByText('Treble: +8 dB').waitFor();
+  await reset.click();
+  await volumeBecomes(quietDb, 'Reset lowers it again');
+
+  await boost();
+  await volumeBecomes(quietDb - boostDb, 'so it does the second time');
+  await page.locator('.player').getByRole('slider', { name: 'Volume' }).fill('1');
+  await mute.click();
+  await reset.click();
+  await mute.click();
+  await volumeBecomes(boostDb, 'after turning it up, Reset adds nothing');
+});
+
 const TAP_OUTPUTS = `{
   const connect = AudioNode.prototype.connect;
   const analysers = new Map();
@@ -93,7 +136,10 @@ async function levelDbOf(page: Page): Promise<number> {
 }
 
 appTest('the sliders change the playing song, also in an audio element', async (t, watch) => {
-  const cutDb = await (await renderer(watch))<number>('gainDbAt', { bass: -9 }, 300);
+  const call = await renderer(watch);
+  const cutDb = await call<number>('gainDbAt', { bass: -9 }, 300);
+  // At full volume, the cut's loss can't be made up for, and Reset doesn't take it back.
+  const levelDb = await call<number>('levelDbOf', { bass: -9 });
   const peer = await machineWith(t, [WINDOW]);
   const page = await watch.open();
   await page.addInitScript(TAP_OUTPUTS);
@@ -118,10 +164,10 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await changesBy(cutDb);
   t.strictSame(await faultsOf(page), []);
   await reset.click();
-  await changesBy(0);
+  await changesBy(levelDb);
   await go(page, '/albums');
   await page.locator('.player').getByRole('button', { name: 'Equaliser' }).click();
-  await page.getByRole('dialog').getByText('lowers the volume').waitFor();
+  await page.getByRole('dialog').getByText('equally loud').waitFor();
   await bass.fill('-9');
   await changesBy(cutDb);
   await page.keyboard.press('Escape');
@@ -150,7 +196,7 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await changesBy(cutDb);
   t.ok(await page.evaluate('window.usesElement'), 'the stored setting applies to the element');
   await reset.click();
-  await changesBy(0);
+  await changesBy(levelDb);
 
   await page.addInitScript("Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })");
   await page.reload();

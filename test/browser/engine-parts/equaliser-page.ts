@@ -1,6 +1,7 @@
 // Renders signals through the equaliser. This file runs in the browser.
 import { Fader } from '../../../web/state/engine/crossfade.ts';
 import { connectEqualised, type GainsDb, setEqualiser } from '../../../web/state/engine/equaliser.ts';
+import { levelOf } from '../../../web/state/engine/equaliser-level.ts';
 import type { Speaker } from '../../../web/state/engine/speaker.ts';
 
 type Setting = Partial<GainsDb>;
@@ -43,6 +44,17 @@ export async function gainDbAt(setting: Setting, hertz: number): Promise<number>
   const tone = sine(hertz, RATE / 5);
   const output = await render(setting, tone);
   return 10 * Math.log10(energyOf(output.slice(RATE / 10)) / energyOf(tone.slice(RATE / 10)));
+}
+
+export const levelDbOf = async (setting: Setting): Promise<number> =>
+  20 * Math.log10(levelOf({ bass: 0, middle: 0, treble: 0, ...setting }));
+
+/** The measured gain for a chord with a tone in each octave. */
+export async function chordGainDb(setting: Setting): Promise<number> {
+  const tones = Array.from({ length: 8 }, (_, octave) => sine(70 * 2 ** octave, RATE / 5));
+  const chord = signalOf(RATE / 5, (i) => tones.reduce((sum, tone) => sum + tone[i]! / 8, 0));
+  const output = await render(setting, chord);
+  return 10 * Math.log10(energyOf(output.slice(RATE / 10)) / energyOf(chord.slice(RATE / 10)));
 }
 
 export async function peaks(setting: Setting, rate: number): Promise<Record<string, number>> {

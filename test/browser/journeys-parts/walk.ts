@@ -70,6 +70,8 @@ async function useEqualiser({ tab, ear, kitchen, isIphone }: Scene): Promise<voi
   // Raising the treble lowers everything else, and the tones are low.
   await ear.hearsPeak((peak) => peak > 0.05 && peak < 0.25);
   await tab.click(labels.settings.resetEqualiser);
+  await tab.shows(`${labels.settings.bands.treble}: 0 dB`);
+  await tab.click(labels.player.volume, { ...IN_PLAYER, across: 0.99 });
   await ear.hearsPeak((peak) => peak > 0.4);
 }
 

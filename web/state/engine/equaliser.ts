@@ -7,9 +7,9 @@ import { type Band, BANDS, filterFor, peakGainOf } from './filters.ts';
 export type GainsDb = Readonly<Record<Band, number>>;
 
 export const BAND_DB_MAX = 9;
-const FADE_SECONDS = 0.04;
+export const FADE_SECONDS = 0.04;
 /** The highest level that the filters may reach. It is just below full scale, to leave room for rounding errors. */
-const PEAK_MAX = 0.999;
+export const PEAK_MAX = 0.999;
 
 function checked({ bass, middle, treble }: Partial<GainsDb> = {}): GainsDb {
   const inRange = (gainDb: unknown): number => Math.max(-BAND_DB_MAX, Math.min(BAND_DB_MAX, Number(gainDb) || 0));
@@ -23,6 +23,9 @@ export function setEqualiser(gains: Partial<GainsDb>): void {
   equaliser.value = checked(gains);
   store('equaliser', JSON.stringify(equaliser.value));
 }
+
+// Other tabs get the volume that goes with a setting, so they need the setting too.
+addEventListener('storage', ({ key }) => key === 'equaliser' && (equaliser.value = checked(storedJson(key))));
 
 function openChain(input: AudioNode, level: number): { gains: GainsDb; first: GainNode; last: GainNode } {
   const { context } = input;

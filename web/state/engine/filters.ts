@@ -4,7 +4,7 @@ export const BANDS = ['bass', 'middle', 'treble'] as const;
 export type Band = (typeof BANDS)[number];
 
 type Quadratic = [number, number, number];
-type Filter = Required<Pick<BiquadFilterOptions, 'type' | 'frequency' | 'gain' | 'Q'>>;
+export type Filter = Required<Pick<BiquadFilterOptions, 'type' | 'frequency' | 'gain' | 'Q'>>;
 
 const TYPES = { bass: 'lowshelf', middle: 'peaking', treble: 'highshelf' } as const;
 const HERTZ = { bass: 200, middle: 1_000, treble: 4_000 };
@@ -17,7 +17,7 @@ export function filterFor(band: Band, gain: number, sampleRate: number): Filter 
 }
 
 /** Computes the coefficients that Web Audio specifies for a BiquadFilterNode, which doesn't expose them. */
-function coefficientsOf({ type, frequency, gain, Q }: Filter, sampleRate: number): [Quadratic, Quadratic] {
+export function coefficientsOf({ type, frequency, gain, Q }: Filter, sampleRate: number): [Quadratic, Quadratic] {
   const k = Math.tan((Math.PI * frequency) / sampleRate);
   // The bilinear transform turns the analogue polynomial as² + bs + c into digital coefficients.
   const digital = (a: number, b: number, c: number): Quadratic => [

@@ -30,17 +30,25 @@ export function VolumeSlider({ device, label }: Props) {
 /** The volume of each device before this page muted it. */
 const beforeMuting = new Map<string, number>();
 
+/** Multiplies a device's volume, as far as the slider goes. If it is muted, this applies when it is unmuted. */
+export function scaleVolume(device: string, factor: number): void {
+  const level = volumeOf(device);
+  if (level) setVolume(device, Math.min(1, level * factor));
+  else beforeMuting.set(device, Math.min(1, (beforeMuting.get(device) ?? 1) * factor));
+}
+
 export function MuteButton({ device, label }: Props) {
   const level = volumeOf(device);
   if (level === undefined) return null;
   // Full volume is normal for a computer, but it could damage the speakers of an amplifier.
-  const unmuted = beforeMuting.get(device) ?? (deviceWith(device)?.isNetworkSpeaker ? undefined : 1);
+  const unmuted = (): number | undefined =>
+    beforeMuting.get(device) ?? (deviceWith(device)?.isNetworkSpeaker ? undefined : 1);
   const toggle = (): void => {
+    setVolume(device, level > 0 ? 0 : (unmuted() ?? 0));
     if (level > 0) beforeMuting.set(device, level);
     else beforeMuting.delete(device);
-    setVolume(device, level > 0 ? 0 : (unmuted ?? 0));
   };
-  const isDisabled = level === 0 && unmuted === undefined;
+  const isDisabled = level === 0 && unmuted() === undefined;
   return (
     <IconButton
       icon={level === 0 ? 'muted' : 'volume'}

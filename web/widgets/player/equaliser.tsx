@@ -5,8 +5,9 @@ import '../../components/forms/forms.css';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { settings as words } from '../../locales/later-texts.ts';
 import { player } from '../../locales/texts.ts';
-import { BAND_DB_MAX, equaliser, isFlat, setEqualiser } from '../../state/engine/equaliser.ts';
+import { BAND_DB_MAX, equaliser, isFlat } from '../../state/engine/equaliser.ts';
 import { BANDS } from '../../state/engine/filters.ts';
+import { changeEqualiser } from './change-equaliser.ts';
 
 export const Equaliser = (): VNode => (
   <div role="group" aria-label={player.equaliser}>
@@ -19,13 +20,13 @@ export const Equaliser = (): VNode => (
           min={-BAND_DB_MAX}
           max={BAND_DB_MAX}
           value={equaliser.value[band]}
-          onInput={({ currentTarget }) => setEqualiser({ ...equaliser.value, [band]: currentTarget.valueAsNumber })}
+          onInput={({ currentTarget }) => changeEqualiser({ ...equaliser.value, [band]: currentTarget.valueAsNumber })}
         />
       </label>
     ))}
     <div class="setting-control">
       <span class="soft small">{words.equaliserMore}</span>
-      <Button aria-disabled={isFlat.value} onClick={() => setEqualiser({})}>
+      <Button aria-disabled={isFlat.value} onClick={() => changeEqualiser({})}>
         {words.resetEqualiser}
       </Button>
     </div>

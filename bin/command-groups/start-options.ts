@@ -43,7 +43,7 @@ export function addStartOptions(command: Command): Command {
     .option(
       '--cache <size>',
       'Disk space for copies of songs from other computers, such as 10GB or 5%, or 0 to disable (default: last used, or ' +
-        '10% of free space up to 10GB)',
+        '10% of free space)',
     )
     .option(
       '--tag-encoding <page>',

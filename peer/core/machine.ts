@@ -4,7 +4,6 @@ import type { Unicast } from '../../discovery/unicast.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
-import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { DatabaseHealth } from '../recovery/database-health.ts';
@@ -31,7 +30,6 @@ export interface Machine {
   readonly lastNetwork: Network | undefined;
   readonly unicast: Unicast;
   readonly plan: StartPlan;
-  readonly cacheBytes: number;
   /** Whether this data folder has never been used before. */
   readonly isFirstStart: boolean;
 }
@@ -69,7 +67,6 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
 
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
-  const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
   const recoveryNote = await readNote(data);
   return {
     database,
@@ -82,7 +79,6 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
     lastNetwork,
     unicast,
     plan,
-    cacheBytes,
     isFirstStart,
   };
 }

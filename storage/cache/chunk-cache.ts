@@ -26,6 +26,8 @@ import { type CopyVerdict, verifyCopy } from './verify-copy.ts';
 export interface CacheOptions {
   /** 0 refuses others' music. */
   readonly bytesMax: number;
+  /** Whether nobody chose `bytesMax`; see `DiskSpace.isNearlyFull`. */
+  readonly isDefaultLimit?: boolean | undefined;
   /** Holds until `judgeWith`. By default every song may go. */
   readonly judge?: EvictionClassifier;
   readonly files: OpenFiles;
@@ -74,10 +76,11 @@ export class ChunkCache {
   /** False if the folder could not be read, so that it may hold songs that aren't listed here. */
   isLoaded = true;
 
-  private constructor(folder: string, { bytesMax, judge = () => 'free', files, clock = systemClock, fileSystem: fs = nodeFileSystem }: CacheOptions) {
+  private constructor(folder: string, { bytesMax, isDefaultLimit = false, judge = () => 'free', files, clock = systemClock, fileSystem: fs = nodeFileSystem }: CacheOptions) {
     this.#clock = clock;
     this.#files = new CacheFiles(folder, { fs, files });
     this.#disk = new DiskSpace(folder, { fs, clock, unwritten: () => this.#songs.unwrittenBytes, tell: (error) => this.#tell('trouble', error) });
+    this.#disk.isDefaultLimit = isDefaultLimit;
     this.#songs = new CachedSongs({ bytesMax, judge, disk: this.#disk });
   }
 
@@ -170,7 +173,8 @@ export class ChunkCache {
   }
 
   /** Changes the limit. Pinned songs and last copies stay even if they exceed it. */
-  async resize(bytesMax: number): Promise<void> {
+  async resize(bytesMax: number, isDefaultLimit = false): Promise<void> {
+    this.#disk.isDefaultLimit = isDefaultLimit;
     this.#songs.bytesMax = bytesMax;
     await this.#disk.refresh();
     await this.#removeExcess();
@@ -178,7 +182,7 @@ export class ChunkCache {
 
   /** Free space that the cache could use if it had no limit. */
   get diskFreeBytes(): number {
-    return Math.max(0, this.#disk.leftBytes);
+    return this.#disk.isNearlyFull ? 0 : Math.max(0, this.#disk.leftBytes);
   }
 
   /** Says from now on which songs may go. Held songs stay whatever it says.
@@ -199,27 +203,31 @@ export class ChunkCache {
     return this.#disk.isWritable;
   }
 
+  get #takesNewSongs(): boolean {
+    return this.takes && !this.#disk.isNearlyFull;
+  }
+
   /** Bytes that could be taken by evicting songs up to that class. By default, no song loses a spare copy. */
   roomFor(evict: Evictable = 'trash', incoming?: PayloadId): number {
     void this.#disk.refresh();
-    return this.takes ? this.#songs.roomBytes(evict, incoming) : 0;
+    return this.#takesNewSongs ? this.#songs.roomBytes(evict, incoming) : 0;
   }
 
   /** Bytes that could be taken without evicting any song. */
   get unusedBytes(): number {
-    return this.takes ? this.#songs.leftBytes : 0;
+    return this.#takesNewSongs ? this.#songs.leftBytes : 0;
   }
 
   /** `roomFor` for planning and reports, which don't need a large cache to be judged anew each time. */
   async measureRoom(): Promise<(evict: Evictable) => number> {
     void this.#disk.refresh();
     const roomFor = await this.#songs.measureRoom(this.#clock.now());
-    return (evict) => (this.takes ? roomFor(evict) : 0);
+    return (evict) => (this.#takesNewSongs ? roomFor(evict) : 0);
   }
 
   /** Whether `roomFor` has this many bytes. It judges no song while there is unused space. */
   fits(bytes: number, evict: Evictable, incoming?: PayloadId): boolean {
-    if (this.takes && this.#songs.roomBytes(evict, incoming, bytes) >= bytes) return true;
+    if (this.#takesNewSongs && this.#songs.roomBytes(evict, incoming, bytes) >= bytes) return true;
     void this.#disk.refresh();
     return false;
   }
@@ -274,6 +282,7 @@ export class ChunkCache {
       const known = this.#songs.all.get(payload);
       const song = known ?? new CacheEntry(payload, payloadBytes, this.#clock.wall());
       if (this.#closed || !this.takes || song.chunks === 0 || song.payloadBytes !== payloadBytes) return false;
+      if (known === undefined && this.#disk.isNearlyFull) return false;
       song.evict = evict;
       const removed = this.#reserve(song, known ? 0 : song.bytes, check);
       if (removed === null) return false;

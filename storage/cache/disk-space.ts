@@ -13,6 +13,8 @@ import type { CacheFileSystem } from './folder.ts';
 const RESERVE_BYTES_MAX = 256 * 1024 * 1024;
 /** The fraction of a small disk that is left free. */
 const RESERVE_SHARE = 0.1;
+/** Unless somebody chose its limit, the cache takes no new songs while less than this fraction of the disk is free. */
+const NEARLY_FULL_SHARE = 0.05;
 /** Pause after a failed write. */
 const RETRY_MS: Millis = 60_000;
 const REPORT_INTERVAL_MS: Millis = 3_600_000;
@@ -34,6 +36,7 @@ interface DiskSpaceOptions {
 export class DiskSpace {
   /** Bytes that the cache may still use; negative if it has to free some. */
   leftBytes = Number.POSITIVE_INFINITY;
+  isDefaultLimit = false;
   readonly #folder: string;
   readonly #options: DiskSpaceOptions;
   #measured: StatsFs | undefined;
@@ -59,6 +62,14 @@ export class DiskSpace {
       // A missing folder sets no limit. The next write will report what is wrong.
       this.leftBytes = Number.POSITIVE_INFINITY;
     }
+  }
+
+  /** Whether the disk is too full for new songs. Unlike the reserve, this never removes one that is there. */
+  get isNearlyFull(): boolean {
+    if (!this.isDefaultLimit || this.#measured === undefined) return false;
+    const { bsize, blocks, bavail } = this.#measured;
+    const takenSince = usableBytes(this.#measured) - this.leftBytes;
+    return bsize * bavail - takenSince < NEARLY_FULL_SHARE * bsize * blocks;
   }
 
   /** False during the pause after a failed write. */

@@ -24,13 +24,14 @@ export interface NetworkCacheOptions {
   readonly folder?: string | undefined;
   /** Bound of the caches of all networks. */
   readonly bytesMax: number;
+  /** Whether nobody chose that bound. The cache then takes no new songs while its disk is nearly full. */
+  readonly isDefaultLimit?: boolean;
   readonly database: Database;
   readonly files: OpenFiles;
   readonly log: Log;
 }
 
 const DAMAGED_REMEMBERED_MAX = 1_024;
-const BYTES_MAX = 10e9;
 const BYTES_SHARE = 0.1;
 
 export const cachesFolder = ({ data, folder }: Pick<NetworkCacheOptions, 'data' | 'folder'>): string =>
@@ -42,12 +43,13 @@ async function shareOf(network: string, options: NetworkCacheOptions): Promise<n
   return Math.max(Math.ceil((1 - OTHERS_SHARE) * options.bytesMax), options.bytesMax - othersBytes);
 }
 
-/** @returns a tenth of the disk space that is free or cached music, at most 10 GB. Without the cached music the bound would shrink with
+/** @returns a tenth of the space on the caches' disk that is free or cached music. Without the cached music the bound would shrink with
  *  each start. */
-export async function defaultCacheBytes(data: string): Promise<number> {
-  const { bavail, bsize } = await statfs(data);
-  if (BYTES_SHARE * bavail * bsize >= BYTES_MAX) return BYTES_MAX;
-  return Math.floor(Math.min(BYTES_MAX, BYTES_SHARE * (bavail * bsize + (await bytesOfCaches(cachesFolder({ data }))))));
+export async function defaultCacheBytes(options: Pick<NetworkCacheOptions, 'data' | 'folder'>): Promise<number> {
+  const folder = cachesFolder(options);
+  // The folder is missing before the first song is cached.
+  const { bavail, bsize } = await statfs(folder).catch(() => statfs(options.data));
+  return Math.floor(BYTES_SHARE * (bavail * bsize + (await bytesOfCaches(folder))));
 }
 
 /** From one network to another, by the hashes of their keys. */
@@ -117,7 +119,7 @@ export class NetworkCache {
     const chunks = await ChunkCache.open(
       folder,
       // nothing goes before it is known who else has the songs
-      { bytesMax: await shareOf(network, options), files, judge: () => 'last' },
+      { bytesMax: await shareOf(network, options), isDefaultLimit: options.isDefaultLimit, files, judge: () => 'last' },
       {
         damaged: (payload) => {
           if (!damaged.has(payload)) log('damaged', { payload });
@@ -138,7 +140,7 @@ export class NetworkCache {
 
   /** Applies a changed limit. */
   async resize(options: NetworkCacheOptions): Promise<void> {
-    await this.chunks.resize(await shareOf(basename(this.folder), options));
+    await this.chunks.resize(await shareOf(basename(this.folder), options), options.isDefaultLimit);
   }
 
   async close(): Promise<void> {

@@ -8,7 +8,7 @@ import { isStalled } from '../../../storage/files/first-to-read.ts';
 import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import { makeFolder } from '../../../storage/files/durable.ts';
 import { writeNote } from '../../../storage/cache/disk-note.ts';
-import { cachesFolder } from '../../../storage/cache/network-cache.ts';
+import { cachesFolder, defaultCacheBytes } from '../../../storage/cache/network-cache.ts';
 import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { roomIn } from '../../../storage/disks/room.ts';
@@ -20,7 +20,8 @@ import type { Settings } from './settings.ts';
 export interface CacheLocationOptions {
   readonly data: string;
   readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies'>;
-  readonly cacheBytes: number;
+  /** The limit that somebody has set, if any. */
+  readonly cacheBytes: number | undefined;
   readonly log: Log;
 }
 
@@ -31,11 +32,13 @@ export async function fullCopyBytes(folder: string): Promise<number> {
 }
 
 export class CacheLocation {
-  /** The limit that was set, whether or not a full copy overrides it. */
-  cacheBytes: number;
+  /** The limit that somebody has set, if any. */
+  chosenBytes: number | undefined;
+  /** That limit or else the default, whether or not a full copy overrides it. */
+  cacheBytes = 0;
   /** The folder and the limit that are in effect. */
   folder: string;
-  bytesMax: number;
+  bytesMax = 0;
   readonly #options: CacheLocationOptions;
   /** The folder that was chosen while a session was running. */
   #next: string | undefined;
@@ -47,7 +50,7 @@ export class CacheLocation {
   constructor(options: CacheLocationOptions) {
     this.#options = options;
     this.folder = this.chosenFolder;
-    this.cacheBytes = this.bytesMax = options.cacheBytes;
+    this.chosenBytes = options.cacheBytes;
   }
 
   get defaultFolder(): string {
@@ -69,6 +72,10 @@ export class CacheLocation {
 
   get fullCopy(): boolean {
     return cacheModeOf(this.#options.settings.copies).isFull;
+  }
+
+  get isDefaultLimit(): boolean {
+    return this.chosenBytes === undefined && !this.fullCopy;
   }
 
   /** The rate limit of the off-site backup in bytes per second; undefined if that is off, or its disk is missing. */
@@ -162,6 +169,7 @@ export class CacheLocation {
   }
 
   async updateLimit(): Promise<void> {
+    this.cacheBytes = this.chosenBytes ?? (await defaultCacheBytes({ data: this.#options.data, folder: this.folder }));
     const fullBytes = this.fullCopy ? await fullCopyBytes(this.folder).catch(() => 0) : 0;
     this.bytesMax = Math.max(this.cacheBytes, fullBytes);
   }

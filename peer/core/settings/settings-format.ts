@@ -27,7 +27,7 @@ export interface StartSettings {
   readonly realPaths?: Readonly<Record<string, string>> | undefined;
   /** Default: the hostname. */
   readonly name?: string | undefined;
-  /** Default: a tenth of the disk space that is free or holds cached music, at most 10 GB. */
+  /** Default: a tenth of the disk space that is free or holds cached music. */
   readonly cacheBytes?: number | undefined;
   readonly speaker?: boolean | undefined;
   readonly soundCard?: string | undefined;

@@ -132,6 +132,9 @@ export class OwnMusic implements MachineMusic {
       get bytesMax() {
         return cacheLocation.bytesMax;
       },
+      get isDefaultLimit() {
+        return cacheLocation.isDefaultLimit;
+      },
       database,
       files: this.#openFiles,
       log,

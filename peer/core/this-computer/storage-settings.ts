@@ -175,7 +175,7 @@ export class StorageSettings {
       }
       if (cacheBytes !== undefined) {
         await settings.changeStart({ cacheBytes });
-        location.cacheBytes = cacheBytes;
+        location.chosenBytes = cacheBytes;
       }
       await this.#resizeCache();
     });

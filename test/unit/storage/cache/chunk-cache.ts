@@ -341,6 +341,25 @@ for (const code of ['ENOSPC', 'EROFS']) {
   });
 }
 
+t.test('under the default limit, a nearly full disk gets no new songs and loses none', async (t) => {
+  let freeShare = 0.051;
+  let now = 0;
+  const statfs = async () => ({ bsize: 1e6, blocks: 1e6, bavail: freeShare * 1e6 });
+  const clock = { ...systemClock, now: () => (now += 2_000) };
+  const cache = await opened(t, t.testdir(), { isDefaultLimit: true, clock, fileSystem: { ...fileSystem, statfs } as unknown as CacheFileSystem });
+  const [kept, refused] = [madeSong(2 * CHUNK_BYTES), madeSong(3 * CHUNK_BYTES)];
+  t.ok(await fillCache(cache, kept));
+
+  freeShare = 0.049;
+  t.notOk(await fillCache(cache, refused));
+  t.same([cache.roomFor('wanted'), cache.unusedBytes, cache.diskFreeBytes, cache.fits(1, 'wanted')], [0, 0, 0, false]);
+  await cache.resize(BYTES_MAX, true);
+  t.strictSame(cache.payloads(), [kept.payload]);
+
+  await cache.resize(BYTES_MAX, false);
+  t.ok(await fillCache(cache, refused), 'a limit that somebody set holds');
+});
+
 t.test('a cache leaves a part of its disk to the database, whatever its bound is, and gives way to what others write', async (t) => {
   let othersChunks = 70;
   const troubles: string[] = [];

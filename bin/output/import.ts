@@ -86,7 +86,7 @@ function missingLines(summary: ImportSummaryJson): string[] {
     ...shown.map(({ artist, title }) => `  ${printable(artist ? `${artist} - ${title}` : title)}`),
     ...(more > 0 ? [`  and ${more.toLocaleString('en')} more (--json lists ${plural(missing.length, 'song')})`] : []),
     ...(summary.playlistSongs.missing > 0 || hasWaitingData(summary)
-      ? ['Plays, likes, ratings, hidden marks and playlist entries take effect when you add these songs.']
+      ? ['Plays, likes, ratings, hidden marks, dates and playlist entries take effect when you add these songs.']
       : []),
   ];
 }
@@ -166,10 +166,11 @@ export function pastImportsText(all: readonly PastImportJson[]): string {
   return [...lines, '', `To undo one, ${runHere('import --undo ID')}`].join('\n');
 }
 
-export const undoneText = ({ profile, removed, keptPlaylists, acknowledged }: UndoneImportJson): string =>
+export const undoneText = ({ profile, removed, handedOver, keptPlaylists, acknowledged }: UndoneImportJson): string =>
   [
     `Undid the import for ${profile}. Removed ${countsText(removed) || 'nothing'}.`,
     'Anything that was changed since, or is also in another import, was kept.',
+    ...(handedOver ? [`Another import now lists ${countsText(handedOver)}. Undo that one to remove them.`] : []),
     ...keptPlaylists.map((name) => `Kept the playlist ${name}, because it was edited.`),
     ...(acknowledged === 'local only' ? [LOCAL_ONLY] : []),
   ]

@@ -84,17 +84,28 @@ const PastImportSchema = object({
   files: array(text, { description: 'Names of the first three files' }),
   fileCount: count,
   formats: array(text),
-  added: { ...CountsSchema, description: 'What was new at the time, including likes and entries of missing songs' },
+  added: {
+    ...CountsSchema,
+    description: 'What it added to music that the library had, or took over from an undone import',
+  },
 });
 export type PastImportJson = Infer<typeof PastImportSchema>;
 
-const UndoneImportSchema = object({
-  id,
-  profile: text,
-  removed: CountsSchema,
-  keptPlaylists: array(text, { description: 'Names of the imported playlists that remain because they were edited' }),
-  acknowledged,
-});
+const UndoneImportSchema = object(
+  {
+    id,
+    profile: text,
+    removed: CountsSchema,
+    keptPlaylists: array(text, { description: 'Names of the imported playlists that remain because they were edited' }),
+    acknowledged,
+  },
+  {
+    handedOver: {
+      ...CountsSchema,
+      description: 'What remains because other imports have it too, and now counts as theirs',
+    },
+  },
+);
 export type UndoneImportJson = Infer<typeof UndoneImportSchema>;
 
 /** The fields that the routes for a single import share. */

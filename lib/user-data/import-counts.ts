@@ -35,9 +35,9 @@ export function shownTally(
   return { added: added - late, known: known - (missing - late), missing };
 }
 
-/** Whether an import has plays or marks that wait for missing music. */
-export const hasWaitingData = ({ plays, likes, ratings, hidden }: Record<ImportCount, Tally>): boolean =>
-  plays.missing + likes.missing + ratings.missing + hidden.missing > 0;
+/** Whether an import has plays, marks or dates that wait for missing music. */
+export const hasWaitingData = ({ plays, likes, ratings, hidden, dates }: Record<ImportCount, Tally>): boolean =>
+  plays.missing + likes.missing + ratings.missing + hidden.missing + dates.missing > 0;
 
 /** Whether a scan may still find something that an import has missed. */
 export const isAheadOfScan = (summary: Record<ImportCount, Tally> & { readonly scanning: boolean }): boolean =>

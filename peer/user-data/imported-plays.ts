@@ -163,6 +163,24 @@ export class ImportedPlays {
     }
   }
 
+  /** For each recording, how many of an import's plays outlast its undoing because a later import lists them too, and
+   *  the id of the first such import. */
+  *inheritedFrom({ id, atMs }: Listed['from']): Generator<{ readonly heir: string; readonly plays: number }> {
+    for (const { stored, listed } of this.#recordings.values()) {
+      const current = listed.filter(({ isCleared }) => !isCleared);
+      const undone = current.filter(({ from }) => from.id === id);
+      const kept = current.filter(({ from }) => from.id !== id);
+      const heir = kept.find(({ from }) => from.atMs >= atMs)?.from.id;
+      if (heir === undefined || undone.length === 0) continue;
+
+      const own = stored.filter(({ at, play }) => !play.startsWith(idPrefix(at))).map(({ at }) => at);
+      const addedTo = (others: readonly Listed[]): number =>
+        combinePlays([...others, ...undone], own).length - combinePlays(others, own).length;
+      const plays = addedTo(kept.filter(({ from }) => from.atMs < atMs)) - addedTo(kept);
+      if (plays > 0) yield { heir, plays };
+    }
+  }
+
   *recount(): Generator<PlayUpdate> {
     for (const song of this.#recordings.keys()) yield this.add(song, []);
   }

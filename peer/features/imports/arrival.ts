@@ -1,6 +1,6 @@
-// Adds one person's imported plays and marks that were waiting for music which the library now has. An import's record
-// lists them as entries, and is stored in parts. The plays and marks are written in one batch with the updated parts,
-// so a crash leaves each entry either waiting or resolved.
+// Adds one person's imported plays, marks and dates that were waiting for music which the library now has. An import's
+// record lists them as entries, and is stored in parts. They are written in one batch with the updated parts, so a crash
+// leaves each entry either waiting or resolved.
 import type { SongId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
@@ -25,6 +25,8 @@ import {
 import { PART_KEY } from '../../user-data/imports/part-records.ts';
 import { type CurrentPart, rewrittenPart } from '../../user-data/imports/past-imports.ts';
 import type { People } from '../../user-data/user-data.ts';
+import { NewDates } from './dates-added.ts';
+import type { PlanOptions } from './step.ts';
 import { type Found, wantedKey } from './waiting-search.ts';
 
 /** Some 1,500 plays, like a batch of an import. */
@@ -50,11 +52,13 @@ export class Arrival {
   readonly #people: People;
   readonly #profile: Profile;
   readonly #found: Found;
+  readonly #dates: NewDates;
   /** The next batch. A later entry may delete a play that an earlier one added. */
   readonly #pending = new Map<string, Value | null>();
 
-  constructor(people: People, profile: Profile, found: Found) {
-    this.#people = people;
+  constructor(target: Pick<PlanOptions, 'people' | 'library'>, profile: Profile, found: Found) {
+    this.#people = target.people;
+    this.#dates = new NewDates(target);
     this.#profile = profile;
     this.#found = found;
   }
@@ -105,6 +109,14 @@ export class Arrival {
         const mark = this.#mark(entry, part.atMs);
         entries[i] = mark ?? entry;
         if (mark?.isOwned) added[MARK_COUNTS[mark.type]] += 1;
+      } else if (entry.type === 'waitingDate') {
+        const track = this.#found.tracks.get(wantedKey(entry));
+        if (track === undefined) continue;
+        const resolved = { type: 'dateAdded', track, at: entry.at } as const;
+        const changes = this.#dates.offer(resolved, part);
+        this.#add(changes);
+        entries[i] = resolved;
+        added.dates += changes.length;
       } else if (isWaitingPlayEntry(entry) && !hasClearedPlays(part, this.#people)) {
         const song = this.#found.songs.get(wantedKey(entry));
         if (song === undefined) continue;

@@ -18,31 +18,55 @@ function dateChange(people: People, { track, at }: DateEntry, from: Pick<PastImp
   };
 }
 
-/** Records a date for each matched track that has one, but only changes the track if that is earlier than its own. */
-export function* dateSteps(
-  { collection, matches, library, people, header }: PlanOptions,
-  tally: Tally,
-): Generator<Step> {
-  const dates = new Map<SongId, WallClock>();
-  for (const [key, { addedAt }] of collection.songs) {
-    if (addedAt === undefined) continue;
-    const song = matches.get(key);
-    const track = song && library.recordings.trackOf(song);
-    if (track) dates.set(track, Math.min(addedAt, dates.get(track) ?? Infinity));
-    else tally.missing += 1;
+/** Gives tracks the imported dates that are earlier than their own. */
+export class NewDates {
+  readonly #target: Pick<PlanOptions, 'people' | 'library'>;
+  /** The dates that were given so far, which the library may not show yet. */
+  readonly #given = new Map<SongId, WallClock>();
+
+  constructor(target: Pick<PlanOptions, 'people' | 'library'>) {
+    this.#target = target;
   }
-  for (const [track, at] of dates) {
+
+  /** @returns one change, or none if the track has this date or an earlier one */
+  offer(entry: DateEntry, from: Pick<PastImport, 'profile' | 'atMs'>): Change[] {
+    const { people, library } = this.#target;
+    const { track, at } = entry;
+    const current = this.#given.get(track) ?? 1_000 * (library.song(track)?.addedSeconds ?? 0);
+    if (at >= current) return [];
+
+    this.#given.set(track, at);
+    return [dateChange(people, entry, from)];
+  }
+}
+
+/** Records a date for each matched track that has one, but only changes the track if that is earlier than its own. */
+export function* dateSteps(options: PlanOptions, tally: Tally): Generator<Step> {
+  const { collection, matches, library, header } = options;
+  const earliest = new Map<SongId, WallClock>();
+  for (const [key, { addedAt }] of collection.songs) {
+    const song = matches.get(key);
+    if (addedAt === undefined || song === undefined) continue;
+    const track = library.recordings.trackOf(song);
+    earliest.set(track, Math.min(addedAt, earliest.get(track) ?? Infinity));
+  }
+
+  const dates = new NewDates(options);
+  for (const [track, at] of earliest) {
     const entry = { type: 'dateAdded', track, at } as const;
-    const isEarlier = at < 1_000 * (library.song(track)?.addedSeconds ?? 0);
-    tally[isEarlier ? 'added' : 'known'] += 1;
-    yield { changes: isEarlier ? [dateChange(people, entry, header)] : [], entries: [entry] };
+    const changes = dates.offer(entry, header);
+    tally[changes.length > 0 ? 'added' : 'known'] += 1;
+    yield { changes, entries: [entry] };
   }
 }
 
 const datesIn = ({ entries }: Part): DateEntry[] => entries.filter((entry) => entry.type === 'dateAdded');
 
-/** Yields the changes for each track that gets the date of another import, or of its file, when an import is undone. */
-export async function* undoneDates(people: People, undone: readonly Part[]): AsyncGenerator<readonly Change[]> {
+/** The changes that give a track the date of another import or of its file, or else the import that has the same date. */
+type UndoneDate = { readonly changes: readonly Change[] } | { readonly keptBy: Part };
+
+/** Yields what undoing an import means for each track that has its date. */
+export async function* undoneDates(people: People, undone: readonly Part[]): AsyncGenerator<UndoneDate> {
   const entries = undone.flatMap(datesIn);
   if (entries.length === 0) return;
   const recordings = people.recordings();
@@ -56,11 +80,19 @@ export async function* undoneDates(people: People, undone: readonly Part[]): Asy
         if (entry.at < (heirs.get(track)?.entry.at ?? Infinity)) heirs.set(track, { entry, from });
       }
     }
-  for (const { track, at } of entries) {
+
+  // Two waiting entries may have found the same track.
+  for (const { track, at } of new Map(entries.map((entry) => [`${entry.track} ${entry.at}`, entry])).values()) {
     const heir = heirs.get(recordings.trackOf(track));
     const keys = people.corrections.keysOfDateAdded(track, at);
-    if (keys.length === 0 || heir?.entry.at === at) continue;
+    if (keys.length === 0) continue;
+    if (heir?.entry.at === at) {
+      yield { keptBy: heir.from };
+      continue;
+    }
+
     const next = heir ? [dateChange(people, heir.entry, heir.from)] : [];
-    yield [...keys.filter((key) => key !== next[0]?.key).map((key) => ({ key, value: null })), ...next];
+    const removals = keys.filter((key) => key !== next[0]?.key).map((key) => ({ key, value: null }));
+    yield { changes: [...removals, ...next] };
   }
 }

@@ -4,7 +4,7 @@
 //
 // A mark is a like, a rating or a hiding. An entry `isOwned` if this import adds the thing, so that undoing the import
 // removes it. Data about music that the library lacks waits for that music. A song's waiting like is called a late like
-// and has a register of its own, while waiting plays and all other waiting marks are only entries of the record.
+// and has a register of its own, while waiting plays, dates and all other marks are only entries of the record.
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import {
@@ -14,12 +14,13 @@ import {
   importCounts,
   LEFT_OUT_REASONS,
   type LeftOutReason,
+  shownTally,
   type Tally,
 } from '../../../lib/user-data/import-counts.ts';
 import { plainName } from '../../../lib/music/names.ts';
 import { labelOf } from '../../user-data/base/backup-line.ts';
 import { combinePlays } from '../../user-data/imports/combine-plays.ts';
-import type { MarkEntry, PlayEntry, WaitingNamedEntry, WaitingSongMarkEntry } from '../../user-data/imports/entries.ts';
+import type { MarkEntry, PlayEntry, WaitingEntry, WaitingNamedEntry } from '../../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../../user-data/late-likes.ts';
 import { calledBy } from '../../user-data/playlists/files/entries.ts';
@@ -45,10 +46,12 @@ type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[
 /** The songs that the library lacks, by the name of their artist. */
 type ByArtist = Map<string | undefined, Collected[]>;
 
-function* waitingMarkEntries(collected: Collected): Generator<WaitingSongMarkEntry> {
-  const { rating, hiddenAt } = collected;
+function* waitingSongEntries(collected: Collected): Generator<WaitingEntry> {
+  const { rating, hiddenAt, addedAt } = collected;
+  yield* waitingPlayEntries(collected);
   if (rating !== undefined) yield { type: 'waitingRating', ...missingSong(collected), value: whole(rating) };
   if (hiddenAt !== undefined) yield { type: 'waitingHidden', ...missingSong(collected), value: whole(hiddenAt) };
+  if (addedAt !== undefined) yield { type: 'waitingDate', ...missingSong(collected), at: whole(addedAt) };
 }
 
 function waitingNamedEntry(mark: NamedMark): WaitingNamedEntry {
@@ -97,9 +100,10 @@ export class Plan {
     yield* dateSteps(this.#options, this.#tallies.dates);
   }
 
-  /** The additions of the steps so far. */
+  /** The additions of the steps so far, as the summary shows them. */
   added(): ImportCounts {
-    return importCounts((name) => this.#tallies[name].added + (name === 'likes' ? this.#newLateLikes : 0));
+    const summary = { ...this.#tallies, latePlaylistSongs: this.#playlists.lateSongs };
+    return importCounts((name) => shownTally(summary, name).added);
   }
 
   /** Complete once all steps were taken. */
@@ -148,12 +152,12 @@ export class Plan {
     }
   }
 
-  /** Records the plays, ratings and hidden flags of missing songs. The import's record is stored in parts, and a part is
-   *  rewritten when one of its songs arrives. An artist's songs therefore stay together, so that a new album rewrites
-   *  few parts. */
+  /** Records the plays, ratings, hidden flags and dates of missing songs. The import's record is stored in parts, and
+   *  a part is rewritten when one of its songs arrives. An artist's songs therefore stay together, so that a new album
+   *  rewrites few parts. */
   *#waitingEntries(missing: ByArtist): Generator<Step> {
     for (const collected of [...missing.values()].flat())
-      yield { changes: [], entries: [...waitingPlayEntries(collected), ...waitingMarkEntries(collected)] };
+      yield { changes: [], entries: [...waitingSongEntries(collected)] };
   }
 
   *#countMissingPlays(): Generator<Step> {
@@ -196,7 +200,7 @@ export class Plan {
   }
 
   #countMissing(collected: Collected): void {
-    const { song, mentions, likedAt, hiddenAt, rating } = collected;
+    const { song, mentions, likedAt, hiddenAt, rating, addedAt } = collected;
     const called = calledBy(song);
     const name = plainName(`${called.artist} - ${called.title}`);
     const { album = '', times = 0, all = [] } = this.#missingByName.get(name) ?? {};
@@ -207,6 +211,7 @@ export class Plan {
     tallies.likes.missing += Number(likedAt !== undefined);
     tallies.hidden.missing += Number(hiddenAt !== undefined);
     tallies.ratings.missing += Number(rating !== undefined);
+    tallies.dates.missing += Number(addedAt !== undefined);
   }
 
   /** Counts the different plays of one song, and notes the rest as repeats. */

@@ -1,8 +1,8 @@
 // Undoes an import, using its record, which lists what the import contained. Anything that the person has changed since
-// then stays. Anything that another import also contains is handed over to that import, its heir. The record is deleted
-// last, so an interrupted undo can be repeated.
+// then stays. Anything that another import also contains is handed over to that import, its heir, which then counts it as
+// its own. The record is deleted last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../../lib/api/imports.ts';
-import { importCounts } from '../../../lib/user-data/import-counts.ts';
+import { type ImportCount, type ImportCounts, importCounts } from '../../../lib/user-data/import-counts.ts';
 import { profilePart } from '../../user-data/base/profile.ts';
 import { Batches } from '../../user-data/imports/batches.ts';
 import type { Entry, MarkEntry, PlaylistEntry } from '../../user-data/imports/entries.ts';
@@ -18,6 +18,8 @@ import { ImportedPlays } from '../../user-data/imported-plays.ts';
 import { PART_KEY } from '../../user-data/imports/part-records.ts';
 import { partChanges, type PastImport, type StoredPart } from '../../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../../user-data/late-likes.ts';
+import type { Item, PlaylistContents } from '../../user-data/playlists/contents.ts';
+import { calledSongOf } from '../../user-data/playlists/playlist-records.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { undoneDates } from './dates-added.ts';
 import type { ImportOptions } from './import.ts';
@@ -47,6 +49,10 @@ interface Recorded<Of> {
 const isSharedSince = (created: PlaylistEntry, playlist: RecordedPlaylist['playlist']): boolean =>
   created.isPrivate && playlist.visibility !== 'private';
 
+/** Counts the items that aren't waiting for their songs. */
+const countInLibrary = (items: readonly Item[], contents: PlaylistContents): number =>
+  items.filter((item) => !calledSongOf(item) || contents.songOf(item.song) !== item.song).length;
+
 export class Undo {
   readonly #options: UndoOptions;
   readonly #batches: Batches;
@@ -54,6 +60,8 @@ export class Undo {
   readonly #keptPlaylists: string[] = [];
   /** Entries that the next batch adds to the records of other imports. */
   readonly #handedOver = new Map<string, { readonly to: PastImport; readonly entries: Entry[] }>();
+  /** What each heir takes over, by its id. Like every count, this leaves out what still waits for its music. */
+  readonly #inherited = new Map<string, ImportCounts>();
 
   constructor(options: UndoOptions) {
     this.#options = options;
@@ -74,15 +82,21 @@ export class Undo {
     // This takes turns with the person's own likes and ratings.
     for (const type of MARK_TYPES) await writer.inTurn(`${type} ${profile}`, () => this.#undoMarks(type));
 
-    for (const { changes, gain } of (await ImportedPlays.read(people, profile, parts)).undo(id)) {
+    const imported = await ImportedPlays.read(people, profile, parts);
+    for (const { heir, plays } of imported.inheritedFrom(past)) this.#credit(heir, 'plays', plays);
+    for (const { changes, gain } of imported.undo(id)) {
       await this.#batches.add(changes);
       this.#removed.plays += Math.max(0, -gain);
     }
 
     const own = parts.filter((part) => part.id === id);
-    for await (const changes of undoneDates(people, own)) {
-      await this.#batches.add(changes);
-      this.#removed.dates += 1;
+    for await (const date of undoneDates(people, own)) {
+      if ('changes' in date) {
+        await this.#batches.add(date.changes);
+        this.#removed.dates += 1;
+      } else if (date.keptBy.profile === profile && date.keptBy.atMs >= past.atMs) {
+        this.#credit(date.keptBy.id, 'dates', 1);
+      }
     }
 
     await this.#batches.flush();
@@ -93,14 +107,21 @@ export class Undo {
     const { id, profile } = past;
     await this.removeData();
 
+    // The heirs' counts are written with the deletion, so that a repeated undo doesn't add them twice.
     const own = parts.filter((part) => part.id === id);
-    await this.#batches.add(own.map((part) => ({ key: PART_KEY.of(part), value: null })));
+    const counts = [...this.#inherited].flatMap(([heir, added]) =>
+      partChanges({ ...(parts.find((part) => part.id === heir) as StoredPart), added }, []),
+    );
+    await this.#batches.add([...counts, ...own.map((part) => ({ key: PART_KEY.of(part), value: null }))]);
     await this.#batches.flush();
 
+    const inherited = [...this.#inherited.values()];
+    const handedOver = importCounts((name) => inherited.reduce((sum, added) => sum + added[name], 0));
     return {
       id,
       profile: people.imports.writer.nameOf(profile),
       removed: this.#removed,
+      ...(inherited.length > 0 && { handedOver }),
       keptPlaylists: this.#keptPlaylists,
       acknowledged: this.#batches.acknowledged ?? 'replicated',
     };
@@ -110,6 +131,10 @@ export class Undo {
     if (entries.length === 0) return;
     const pending = this.#handedOver.getOrInsertComputed(to.id, () => ({ to, entries: [] }));
     pending.entries.push(...entries);
+  }
+
+  #credit(heir: string, name: ImportCount, count: number): void {
+    if (count > 0) this.#inherited.getOrInsertComputed(heir, () => importCounts())[name] += count;
   }
 
   #entries<Type extends Entry['type']>(type: Type): Recorded<Entry & { type: Type }>[] {
@@ -140,6 +165,7 @@ export class Undo {
     const created = unchanged ?? creations[0];
     if (playlist.isFollowing) return this.#undoFollowedPlaylist({ ...own, playlist }, recorded, unchanged);
 
+    const contents = await people.playlists.contents([playlist]);
     const present = people.playlists.storedItems(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
     const heirs = recorded.filter((other) => other !== own);
@@ -148,8 +174,10 @@ export class Undo {
       const shared = new Set(removed.filter((item) => itemIds.has(item.id) || items.has(itemFingerprint(item))));
       removed = removed.filter((item) => !shared.has(item));
       this.#handOver(from, [...(created ? [{ ...created, ...of }] : []), ...itemEntries(of, [...shared])]);
+      this.#credit(from.id, 'playlistSongs', countInLibrary([...shared], contents));
     }
-    this.#removed.playlistSongs += removed.length;
+    this.#removed.playlistSongs += countInLibrary(removed, contents);
+    if (created && heirs[0]) this.#credit(heirs[0].from.id, 'playlists', 1);
 
     if (created && heirs.length === 0) {
       const isUntouched = removed.length === present.length && unchanged && !isSharedSince(created, playlist);
@@ -178,14 +206,19 @@ export class Undo {
     const startedFollowing = entries.some((entry) => entry.startedFollowing);
     const created = entries.find(({ isOwned }) => isOwned);
     const laterHeirs = heirs.filter((heir) => heir.from.atMs > from.atMs);
+    const songs = countInLibrary(playlists.storedItems(playlist.id), await playlists.contents([playlist]));
 
-    if (laterHeirs.length > 0) {
+    if (laterHeirs[0]) {
       // A playlist that was converted since is no longer the import's own.
       if (startedFollowing) for (const heir of laterHeirs) this.#handOver(heir.from, entries);
+      if (startedFollowing && created) {
+        this.#credit(laterHeirs[0].from.id, 'playlists', 1);
+        this.#credit(laterHeirs[0].from.id, 'playlistSongs', songs);
+      }
     } else if (startedFollowing && unchanged && !isSharedSince(unchanged, playlist)) {
       await playlists.delete(playlist.id, { profile: playlist.profile, name: playlist.owner });
       this.#removed.playlists += 1;
-      this.#removed.playlistSongs += playlist.songs;
+      this.#removed.playlistSongs += songs;
     } else {
       if (startedFollowing) await playlists.following.detach(playlist.id);
       if (created) this.#keptPlaylists.push(playlist.shownName);
@@ -200,6 +233,7 @@ export class Undo {
 
     const done = new Set<string>();
     const removed = new Set<string>();
+    const heirs = new Map<string, string>();
     for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, (one) => subjectOf(people, one))) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
@@ -209,6 +243,7 @@ export class Undo {
       const change = markChange(past.profile, next);
       if (heir) {
         this.#handOver(heir.from, [next]);
+        heirs.set(subjectOf(people, entry), heir.from.id);
         await this.#batches.add(next.value === entry.value ? [] : [change]);
       } else {
         removed.add(subjectOf(people, entry));
@@ -217,6 +252,7 @@ export class Undo {
     }
 
     this.#removed[MARK_COUNTS[type]] += removed.size;
+    for (const heir of heirs.values()) this.#credit(heir, MARK_COUNTS[type], 1);
     if (type === 'star') await this.#undoWaitingLikes();
     await this.#batches.flush();
   }
@@ -255,7 +291,6 @@ export class Undo {
       if (!entry.isOwned || !isWaiting || done.has(key)) continue;
       done.add(key);
       if (heir) this.#handOver(heir.from, [entry]);
-      else this.#removed.likes += 1;
       await this.#batches.add(heir ? [] : [{ key, value: null }]);
     }
   }

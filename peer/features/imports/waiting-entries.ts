@@ -1,6 +1,6 @@
-// Resolves waiting entries: the imported plays, ratings, hidden songs, and likes of albums and artists, whose music the
-// library didn't have yet. It also takes back what this computer resolved if another computer's version of the import's
-// record overruled it.
+// Resolves waiting entries: the imported plays, ratings, hidden songs, dates added, and likes of albums and artists,
+// whose music the library didn't have yet. It also takes back what this computer resolved if another computer's version
+// of the import's record overruled it.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -47,7 +47,8 @@ export class WaitingEntries {
         const startedAt = performance.now();
         const found = await this.#search.find(waiting, library, signal);
         searchMs += performance.now() - startedAt;
-        if (found.keys.size > 0 && !signal.aborted) await new Arrival(people, profile, found).write(signal);
+        if (found.keys.size > 0 && !signal.aborted)
+          await new Arrival({ people, library }, profile, found).write(signal);
       });
     }
     return { isLeftToOthers, searchMs };

@@ -8,8 +8,8 @@ import type { Library } from '../../../storage/library/library.ts';
 import { artistIdOf } from '../../../storage/library/names.ts';
 import { hasClearedPlays } from '../../user-data/imported-plays.ts';
 import {
+  isListening,
   isWaitingEntry,
-  isWaitingMarkEntry,
   type MissingSong,
   slices,
   type WaitingEntry,
@@ -26,6 +26,8 @@ export interface Found {
   readonly keys: Set<string>;
   /** By `wantedKey`. */
   readonly songs: Map<string, SongId>;
+  /** The tracks of those songs. A recording may be on several albums, each with its own date added. */
+  readonly tracks: Map<string, SongId>;
   /** The ids of the albums or artists that fit a like or rating, by `wantedKey`. */
   readonly named: Map<string, readonly string[]>;
 }
@@ -74,7 +76,7 @@ export class WaitingSearch {
   }
 
   async find(parts: readonly ChangingPart[], library: Library, signal: AbortSignal): Promise<Found> {
-    const found: Found = { keys: new Set(), songs: new Map(), named: new Map() };
+    const found: Found = { keys: new Set(), songs: new Map(), tracks: new Map(), named: new Map() };
     const { version } = library;
     for (const some of slices(this.#due(parts, library), PARTS_AT_ONCE)) {
       if (signal.aborted) break;
@@ -112,7 +114,7 @@ export class WaitingSearch {
     const { current } = await people.imports.read(key);
     if (!current) return [];
     const entries = current.entries.filter(isWaitingEntry);
-    return hasClearedPlays(current, people) ? entries.filter(isWaitingMarkEntry) : entries;
+    return hasClearedPlays(current, people) ? entries.filter((entry) => !isListening(entry)) : entries;
   }
 
   async #match(entries: readonly WaitingEntry[], library: Library, found: Found): Promise<void> {
@@ -129,7 +131,10 @@ export class WaitingSearch {
       if (ids.length > 0) found.named.set(wantedKey(entry), ids);
     }
     const matches = await this.#options.match([...songs.values()]);
-    for (const [i, key] of [...songs.keys()].entries())
-      if (matches[i]) found.songs.set(key, library.recordings.idToStore(matches[i]));
+    for (const [i, key] of [...songs.keys()].entries()) {
+      if (!matches[i]) continue;
+      found.songs.set(key, library.recordings.idToStore(matches[i]));
+      found.tracks.set(key, library.recordings.trackOf(matches[i]));
+    }
   }
 }

@@ -91,6 +91,8 @@ const WAITING_ALBUM_RATING = defineEntry(['waitingAlbumRating'], {
   value: ratingField,
 });
 
+const WAITING_DATE = defineEntry(['waitingDate'], { ...MISSING_SONG_FIELDS, at: codec.count });
+
 const MARK = defineEntry(['star', 'rating', 'hidden'], {
   what: codec.oneOf(['song', 'album', 'artist'] as const),
   id: tagField,
@@ -140,6 +142,7 @@ const FORMATS = [
   WAITING_RATING,
   WAITING_HIDDEN,
   WAITING_ALBUM_RATING,
+  WAITING_DATE,
   MARK,
   DATE,
   LATE_LIKE,
@@ -155,6 +158,7 @@ export type WaitingHistoryEntry = codec.Decoded<typeof WAITING_HISTORY>;
 export type WaitingCountEntry = codec.Decoded<typeof WAITING_COUNT>;
 export type WaitingNamedEntry = codec.Decoded<typeof WAITING_LIKE | typeof WAITING_ALBUM_RATING>;
 export type WaitingSongMarkEntry = codec.Decoded<typeof WAITING_RATING | typeof WAITING_HIDDEN>;
+export type WaitingDateEntry = codec.Decoded<typeof WAITING_DATE>;
 export type MarkEntry = codec.Decoded<typeof MARK>;
 export type DateEntry = codec.Decoded<typeof DATE>;
 export type PlaylistEntry = codec.Decoded<typeof PLAYLIST>;
@@ -165,7 +169,7 @@ export type MissingSong = Pick<WaitingHistoryEntry, keyof typeof MISSING_SONG_FI
 export type PlayEntry = HistoryEntry | CountEntry;
 export type WaitingPlayEntry = WaitingHistoryEntry | WaitingCountEntry;
 export type WaitingMarkEntry = WaitingNamedEntry | WaitingSongMarkEntry;
-export type WaitingEntry = WaitingPlayEntry | WaitingMarkEntry;
+export type WaitingEntry = WaitingPlayEntry | WaitingMarkEntry | WaitingDateEntry;
 
 /** The mark that each type of waiting entry becomes. */
 export const AWAITED_MARKS = {
@@ -188,7 +192,7 @@ export const isWaitingPlayEntry = (entry: Entry): entry is WaitingPlayEntry =>
   entry.type === 'waitingPlays' || entry.type === 'waitingCount';
 export const isWaitingMarkEntry = (entry: Entry): entry is WaitingMarkEntry => entry.type in AWAITED_MARKS;
 export const isWaitingEntry = (entry: Entry): entry is WaitingEntry =>
-  isWaitingPlayEntry(entry) || isWaitingMarkEntry(entry);
+  isWaitingPlayEntry(entry) || isWaitingMarkEntry(entry) || entry.type === 'waitingDate';
 /** Whether clearing the history clears this entry. */
 export const isListening = (entry: Entry): boolean => isPlayEntry(entry) || isWaitingPlayEntry(entry);
 

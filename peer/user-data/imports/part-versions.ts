@@ -29,6 +29,7 @@ export function mergeEntries([newest = [], ...others]: readonly (readonly Entry[
 
 function targetOf(entry: Entry | undefined): string | undefined {
   if (entry && isPlayEntry(entry)) return entry.song;
+  if (entry?.type === 'dateAdded') return entry.track;
   return entry && isMarkEntry(entry) ? entry.id : undefined;
 }
 

@@ -61,7 +61,7 @@ interface Index {
 
 /** Leaves room for the header. */
 export const ENTRIES_BYTES_MAX = VALUE_BYTES_MAX - 2_048;
-/** The most that a waiting mark can grow when it becomes an ordinary one. Waiting plays only shrink. */
+/** The most that a waiting mark can grow when it becomes an ordinary one. Waiting plays and dates only shrink. */
 const MARK_GROWTH_BYTES = 96;
 
 export const rewrittenPart = (part: CurrentPart): Change => ({
@@ -135,6 +135,7 @@ function inGroups(entries: readonly Entry[]): Entry[][] {
  *  release doesn't know, so types from different releases never share a part. */
 function sectionOf(entry: Entry): string {
   if (!isWaitingEntry(entry)) return 'settled';
+  if (entry.type === 'waitingDate') return 'dates';
   return isWaitingPlayEntry(entry) || entry.type === 'waitingLike' ? 'plays and likes' : 'ratings and hidden songs';
 }
 

@@ -2,11 +2,13 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { homeWithPlaylist, save } from '../../fixtures/music/followed-playlist.ts';
+import { runImport } from '../../fixtures/clients/imports.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
+import { PHONE } from './visitor.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
 import { labels } from './labels.ts';
 
@@ -82,7 +84,7 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
   await page.goBack();
   await page.getByRole('button', { name: 'Undo import of Playlist1.json, History.json' }).click();
   await page.getByRole('button', { name: 'Undo import', exact: true }).click();
-  await page.getByRole('status').getByText('Playlists: 1 · Songs in playlists: 3 · Plays: 1').waitFor();
+  await page.getByRole('status').getByText('Playlists: 1 · Songs in playlists: 2 · Plays: 1').waitFor();
   await page.locator('.side').getByRole('link', { name: 'Seaside' }).waitFor({ state: 'detached' });
   await page.locator('.import-past li').waitFor({ state: 'detached' });
   t.same(await cells('Plays'), ['1', '0', '0'], 'the open preview is brought up to date');
@@ -96,6 +98,21 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
     (await Promise.all(stored)).some((bytes) => bytes.includes(ADDRESS)),
     'the IP address is nowhere on the disk',
   );
+});
+
+appTest('undoing one of two equal imports says what stays, and the other then lists it', async (t, watch) => {
+  const where = await home(t);
+  await addAlbums(where, [SALT]);
+  const peer = await settledPeer(t, where);
+  await knowsSongs(peer, 3);
+  const likes = [{ type: 'likeAlbum', artist: SALT.artist, album: SALT.name } as const];
+  for (const name of ['First', 'Second']) await runImport(peer, 'Anna', { [name]: likes });
+
+  const page = await watch.visit(`${peer.httpUrl}/import`, { name: 'Anna', device: PHONE });
+  await page.getByRole('button', { name: 'Undo import of First' }).click();
+  await page.getByRole('button', { name: 'Undo import', exact: true }).click();
+  await page.getByText(/another import has them too.*Likes:\s1/).waitFor();
+  await page.locator('.import-past li', { hasText: /Second.*Likes:\s1/ }).waitFor();
 });
 
 appTest('a playlist file is followed from the import page, and its playlist is detached', async (t, watch) => {

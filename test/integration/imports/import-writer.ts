@@ -183,7 +183,7 @@ t.test('imports', async (t) => {
       { type: 'like', song: { artist: long, title: long, album: long } },
     ];
     const { id } = await runImport(peer, name, { [long.slice(0, 200)]: records });
-    t.has(await imports.undo(id, () => true), { removed: { plays: 2_000, likes: 1 } });
+    t.has(await imports.undo(id, () => true), { removed: { plays: 2_000 } });
   });
 
   await t.test('a file that fails halfway, or is too large, adds none of its records', async (t) => {

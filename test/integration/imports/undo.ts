@@ -6,6 +6,7 @@ import t, { type Test } from 'tap';
 import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.ts';
 import type { EventJson } from '../../../lib/api/log.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { importCounts, shownTally } from '../../../lib/user-data/import-counts.ts';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
@@ -79,7 +80,7 @@ t.test('an import is undone on another computer after a restart, and can be impo
   const attic = await computer(t, 'attic', before);
   const hall = await computer(t, 'hall');
   await eventually(() => hall.api.get('imports'), await attic.api.get('imports'));
-  const counts = { playlists: 1, playlistSongs: 3, likes: 3, ratings: 1, hidden: 1, plays: 3, dates: 0 };
+  const counts = { playlists: 1, playlistSongs: 2, likes: 2, ratings: 1, hidden: 1, plays: 3, dates: 0 };
   t.match(JSON.parse((await hall.run('import', '--list', '--json')).stdout), [
     { profile: 'Ben' },
     { id, added: counts },
@@ -218,6 +219,29 @@ t.test("a restore reports the undone plays that it can't bring back", async (t) 
   t.has(await attic.peer.core.backups.merge(file), { added: { plays: 3 }, skipped: { undoneImports: 0 } });
 });
 
+t.test('after importing a file three times, each entry lists what the result and its undo report', async (t) => {
+  const { attic } = await withMusic(t);
+  const files = { iTunes: [...EVERYTHING, { type: 'dateAdded', song: song('Pier'), at: minute(0) } as const] };
+  const counts = { playlists: 1, playlistSongs: 2, likes: 2, ratings: 1, hidden: 1, plays: 3, dates: 1 };
+  const none = importCounts();
+  const listed = async () => (await attic.api.get('imports')).map(({ added }: PastImportJson) => added).reverse();
+
+  const first = await runImport(attic.peer, 'Anna', files);
+  t.strictSame(
+    importCounts((name) => shownTally(first.summary, name).added),
+    counts,
+  );
+  const second = await runImport(attic.peer, 'Anna', files);
+  const third = await runImport(attic.peer, 'Anna', files);
+  t.strictSame(await listed(), [counts, none, none]);
+
+  t.has(await undo(attic, first.id), { removed: none, handedOver: counts });
+  t.strictSame(await listed(), [counts, none]);
+  const { removed, handedOver } = await undo(attic, third.id);
+  t.strictSame([removed, handedOver, await dataOf(attic)], [none, undefined, IMPORTED]);
+  t.strictSame([(await undo(attic, second.id)).removed, await dataOf(attic)], [counts, NOTHING]);
+});
+
 for (const where of ['in two homes', 'on two unsynced computers'])
   for (const first of [0, 1])
     t.test(`what was imported ${where} stays until both are undone, starting with import ${first + 1}`, async (t) => {
@@ -243,7 +267,7 @@ for (const where of ['in two homes', 'on two unsynced computers'])
       } else one = await computer(t, 'attic', one);
       await eventually(
         async () => (await one.api.get('imports')).map(({ added }: PastImportJson) => added.likes),
-        [3, 3],
+        [2, 2],
       );
       await eventually(() => dataOf(one), { ...IMPORTED, playlists: { Seaside: 4 } });
 
@@ -251,7 +275,8 @@ for (const where of ['in two homes', 'on two unsynced computers'])
       await undo(one, ids[first]!);
       t.strictSame(await dataOf(one), { ...IMPORTED, playlists: { Seaside: left } });
       const { removed, keptPlaylists } = await undo(one, ids[1 - first]!);
-      t.strictSame(removed, { playlists: 1, playlistSongs: left, likes: 3, ratings: 1, hidden: 1, plays: 3, dates: 0 });
+      const counts = { playlists: 1, playlistSongs: left - 1, likes: 2, ratings: 1, hidden: 1, plays: 3, dates: 0 };
+      t.strictSame(removed, counts);
       t.strictSame([keptPlaylists, await dataOf(one)], [[], NOTHING]);
     });
 

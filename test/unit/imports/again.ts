@@ -84,7 +84,7 @@ t.test('waiting marks survive a backup and a cleared history, and go with an und
   await restore(one, await backupOf(old));
   t.strictSame(await marksOn(one), NONE);
   t.strictSame(await marksOn(withMusic(one)), ALL);
-  t.match(one.people.imports.all(), [{ added: { likes: 3, ratings: 2, hidden: 1 } }]);
+  t.match(one.people.imports.all(), [{ added: { likes: 2, ratings: 2, hidden: 1 } }]);
 
   for (const each of [one, old]) await each.undo(id);
   t.strictSame(await marksOn(one), NONE, 'after the music has arrived');

@@ -67,12 +67,6 @@ t.test('the wishlist recommends no placeholder', async (t) => {
   t.strictSame(artists, ['Ada Reed']);
 });
 
-t.test('nothing waits for a missing song that only has a date', async (t) => {
-  const computer = importingComputer(t);
-  await computer.import({ server: [{ type: 'dateAdded', song: { artist: 'Ada Reed', title: 'Swan' }, at: 1_000 }] });
-  t.strictSame(await computer.counts(), { plays: 0, likes: 0, waiting: 0 });
-});
-
 t.test('a liked album may have its version or "- EP" appended, but a single is not its album', async (t) => {
   const computer = importingComputer(t);
   const solo = rip('Solo', 'Swan', 100);

@@ -49,6 +49,7 @@ export const imports = {
   undone: 'Import removed',
   nothingRemoved:
     'Everything in it was already here, was still on your wishlist, has changed since, or is also in another import.',
+  handedOver: 'These stay, because another import has them too. Undo that one to remove them.',
   keptPlaylists: (names: string): string => `Playlists kept because they were edited: ${names}`,
   stillBusy: 'Nothing was added, because the import is still busy. Try again when it has finished.',
   toPlaylists: 'Show playlists',
@@ -88,7 +89,7 @@ export const imports = {
     plural(songs, { one: '1 song is not in your library', other: `${number(songs)} songs are not in your library` }),
   scanning: 'The music folders were still being scanned, so some of your songs may not have been found.',
   missingMore:
-    'They keep their places in playlists, and their plays, likes, ratings and hidden marks apply once you add the music.',
+    'They keep their places in playlists, and their plays, likes, ratings, hidden marks and dates apply once you add the music.',
   andMore: (songs: string): string => `and ${songs} more`,
   tooLarge: (name: string, most: string): string => `${name} is larger than ${most}`,
   expired: 'This import has expired. Choose the files again.',

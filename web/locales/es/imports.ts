@@ -48,6 +48,7 @@ export const imports: Texts['imports'] = {
   undone: 'Importación eliminada',
   nothingRemoved:
     'Todo ya estaba aquí, seguía en tu lista de deseos, ha cambiado después o también está en otra importación.',
+  handedOver: 'Esto se conserva porque también está en otra importación. Deshazla para eliminarlo.',
   keptPlaylists: (names) => `Listas conservadas porque se editaron: ${names}`,
   stillBusy: 'No se ha añadido nada porque la importación sigue en curso. Vuelve a intentarlo cuando termine.',
   toPlaylists: 'Ver listas',
@@ -90,7 +91,7 @@ export const imports: Texts['imports'] = {
     }),
   scanning: 'Aún se estaban analizando las carpetas de música, así que puede que falten algunas de tus canciones.',
   missingMore:
-    'Conservan su sitio en las listas, y sus reproducciones, me gusta, valoraciones y marcas de ocultación se aplicarán cuando añadas la música.',
+    'Conservan su sitio en las listas, y sus reproducciones, me gusta, valoraciones, marcas de ocultación y fechas se aplicarán cuando añadas la música.',
   andMore: (songs) => `y ${songs} más`,
   tooLarge: (name, most) => `${name} ocupa más de ${most}`,
   expired: 'Esta importación ha caducado. Vuelve a elegir los archivos.',

@@ -20,11 +20,14 @@ const countsText = (counts: ImportCounts): string =>
 const filesText = ({ files, fileCount }: PastImportJson): string =>
   files.join(', ') + (fileCount > files.length ? ` ${words.andMore(number(fileCount - files.length))}` : '');
 
-function Undone({ undone: { removed, keptPlaylists } }: { readonly undone: UndoneImportJson }): VNode {
+function Undone({ undone }: { readonly undone: UndoneImportJson }): VNode {
+  const { removed, handedOver, keptPlaylists } = undone;
+  const summary = countsText(removed) || (!handedOver && words.nothingRemoved);
   return (
     <div class="setting-note" role="status">
       <b>{words.undone}</b>
-      <p>{countsText(removed) || words.nothingRemoved}</p>
+      {summary && <p>{summary}</p>}
+      {handedOver && <p>{`${words.handedOver} ${countsText(handedOver)}`}</p>}
       {keptPlaylists.length > 0 && <p>{words.keptPlaylists(keptPlaylists.join(', '))}</p>}
     </div>
   );

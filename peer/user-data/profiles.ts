@@ -133,6 +133,12 @@ export const profiles = defineKind({
 
       isUnlisted: (profile: Profile): boolean => directory.isUnlisted(profile),
 
+      /** Lists a person who has done something that isn't stored as user data. @throws PeerError BAD_USAGE, EXISTS */
+      async introduce(who: NamedProfile): Promise<void> {
+        const changes = writer.introduce(who);
+        if (changes.length > 0) await writer.write(changes);
+      },
+
       unlist: (who: NamedProfile): Promise<Acknowledgement> => unlist(writer, who),
 
       rename: async (who: NamedProfile, name: string): Promise<Acknowledgement> => rename(writer, who, name),

@@ -18,7 +18,12 @@ export const uploadHandlers = (uploads: MusicUploads): Handlers<typeof uploadRou
 
   'GET /api/uploads': () => uploads.list(),
 
-  'POST /api/uploads': ({ who, body }) => uploads.create(who.name, body.files, body.inbox),
+  'POST /api/uploads': async ({ who, body, core }) => {
+    const upload = await uploads.create(who.name, body.files, body.inbox);
+    // Only a listed person can be renamed, and so keep their uploads under a new name.
+    await core.people(({ profiles }) => profiles.introduce(who));
+    return upload;
+  },
 
   'POST /api/uploads/:id/files/:index': async (call) => {
     const { params, query, request } = call;

@@ -68,6 +68,15 @@ t.test('known files are not stored twice, but other versions are stored', async 
   t.has(await hashesIn(inbox), before);
 });
 
+t.test('someone who has only uploaded is a person, who can be renamed', async (t) => {
+  t.match(await laptop.api.get('profiles'), [{ name: 'Anna' }]);
+  for (const [from, to] of [
+    ['Anna', 'Annie'],
+    ['Annie', 'Anna'],
+  ])
+    t.match(await laptop.api.post('profiles/rename', { from, to }), { id: 'anna', name: to });
+});
+
 t.test('the command uploads a ZIP, and names the files to keep', async (t) => {
   const path = join((await home(t)).music, 'shop.zip');
   const files = { '../../é.flac': song('Tail', 320, 'Shop'), 'livré.pdf': 'pdf', 'a.exe': 'MZ', '__MACOSX/._a': 'x' };

@@ -58,6 +58,7 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   const list = { playlist: 'p', key: 'item/p/1' };
 
   t.same(told(event('play', { ...song('Tide'), ...by({ song: 'Tide' }) })), ['Anna listened to Tide']);
+  t.match(told(event('password', { account: 'a', accountName: 'Anna' })), ['password was set'], 'it may be the first');
   const ofAlbum = (name: string): Event => ({
     song: name,
     ...by({ song: name, album: 'Salt Hours', albumId: 'al-1' }),

@@ -83,7 +83,7 @@ export const log = {
     owner: '{who} is now an owner',
   } as Readonly<Record<string, string>>,
   removed: '{who} was removed from the house',
-  password: '{who}’s password was changed',
+  password: '{who}’s password was set',
   appPassword: 'A password was created for {app}',
   appPasswordNoMore: 'A password for a music app was revoked',
   copies: (computers: string): string => `{who} chose to keep each song on ${computers}`,

@@ -82,7 +82,7 @@ export const log: Texts['log'] = {
     owner: '{who} ahora es propietario',
   },
   removed: 'Se quitó a {who} de la casa',
-  password: 'Se cambió la contraseña de {who}',
+  password: 'Se estableció la contraseña de {who}',
   appPassword: 'Se creó una contraseña para {app}',
   appPasswordNoMore: 'Se revocó la contraseña de una aplicación de música',
   copies: (computers) => `{who} eligió guardar cada canción en ${computers}`,

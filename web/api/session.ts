@@ -9,7 +9,7 @@ import { until } from './connection.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, accessToken, networkTags } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
-import { store, stored } from './stored.ts';
+import { forgetPersonal, store, stored } from './stored.ts';
 import { setCommand } from '../../lib/system/command.ts';
 import type { Listener } from '../storage/launch.ts';
 import { offline } from './offline.ts';
@@ -134,6 +134,7 @@ export async function logIn(name: string, password: string): Promise<void> {
 export async function logOut(): Promise<void> {
   const logout = api('POST /api/logout');
   await (offline.forgetAfter?.(logout) ?? logout);
+  forgetPersonal();
   accessToken.value = null;
   location.assign('/');
 }

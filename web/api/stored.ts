@@ -3,6 +3,11 @@
 /** `sessionStorage` forgets when the tab is closed. */
 type Place = 'localStorage' | 'sessionStorage';
 
+/** The values that tell what a person listens to, looks for or has uploaded. */
+const PERSONAL = ['bookmarks', 'place', 'playlist', 'searches', 'uploads', 'whole-queue'];
+
+let hasLoggedOut = false;
+
 /** @returns null if there is none */
 export function stored(name: string, place: Place = 'localStorage'): string | null {
   try {
@@ -22,9 +27,21 @@ export function storedJson<T>(name: string, place?: Place): T | undefined {
 }
 
 export function store(name: string, text: string, place: Place = 'localStorage'): void {
+  // A closing page saves its place once more.
+  if (hasLoggedOut && PERSONAL.includes(name)) return;
   try {
     globalThis[place].setItem(name, text);
   } catch {
     // Forgotten with the page.
+  }
+}
+
+/** Removes the personal values at a logout. The page must then be loaded again. */
+export function forgetPersonal(): void {
+  hasLoggedOut = true;
+  try {
+    for (const name of PERSONAL) localStorage.removeItem(name);
+  } catch {
+    // Nothing was stored.
   }
 }

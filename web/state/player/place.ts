@@ -1,7 +1,7 @@
 // Remembers what this browser was playing, so that it is there at once after a reload, at the exact second.
 import { signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { session } from '../../api/session.ts';
+import { needsLogin, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
 import type { Owner } from './shared-queue.ts';
@@ -25,6 +25,9 @@ const userHere = (): string | null => session.peek()?.user?.name ?? null;
 
 /** This has to be quick, since the page may be closing. */
 export function keepPlace({ queue, ...place }: KeptPlace): void {
+  // Another tab may have logged out, and removed the place.
+  if (needsLogin.peek()) return;
+
   const { entries, index, before, after } = queue;
   const kept = entries.slice(index, index + KEPT_SONGS);
   const rest = entries.length - index - kept.length;

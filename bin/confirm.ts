@@ -37,6 +37,13 @@ export async function askYesOrNo(question: string): Promise<boolean> {
   return YES.test(await ask(`${question} [y/n]`, (line) => YES.test(line) || NO.test(line)));
 }
 
+/** For a question on a terminal. An empty answer ends the command. @throws PeerError CANCELLED */
+export async function askForText(question: string): Promise<string> {
+  const answer = await ask(question, () => true);
+  if (answer === '') throw new PeerError('CANCELLED', 'nothing was changed');
+  return answer;
+}
+
 export const wouldAsk = ({ yes }: { readonly yes?: boolean | undefined }): boolean => !yes && process.stdin.isTTY;
 
 /** Throws unless the user agrees. With --yes or in a script, it goes ahead unasked. @throws PeerError CANCELLED */

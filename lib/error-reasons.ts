@@ -31,6 +31,7 @@ type PlainReason =
   | 'needsComputerLogin'
   | 'needsPrivateHouse'
   | 'noOwner'
+  | 'formerPerson'
   | 'invalidName'
   | 'badWebsite'
   | 'notPlaylist'

@@ -6,6 +6,7 @@ const commands = () => import('../commands/user.ts');
 const invitations = () => import('../commands/invitations.ts');
 
 const AS = 'Log in as an owner or as yourself (prompts for the password)';
+const SAME_PERSON = 'If the name was used before, take it for the same person without asking';
 const FROM_STDIN = 'Read passwords from stdin, one per line: the --as password first, then the new one';
 
 /** Adds a subcommand that changes something, with the options for logging in. */
@@ -47,7 +48,7 @@ function declareInvitations(user: Command, all: AllOptions): void {
     .option('--owner', 'Invite them as an owner, who runs the house')
     .addOption(new Option('--guest', 'Invite them as a guest, who can only listen').conflicts('owner'))
     .option('--days <n>', 'Number of days for which a guest can listen')
-    .option('--yes', 'Do not ask if the name already has playlists or likes')
+    .option('--yes', SAME_PERSON)
     .addHelpText('after', '\nThe link works once, for 7 days. It replaces any earlier link for that person.')
     .addHelpText('after', examples('user invite Ben --as Anna', 'user invite Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await invitations()).invite(name, all(options)));
@@ -73,6 +74,7 @@ function declareAccounts(user: Command, all: AllOptions): void {
     .option('--owner', 'Make them an owner, who can manage people and computers')
     .addOption(new Option('--guest', 'Make them a guest, who can only listen').conflicts('owner'))
     .option('--days <n>', 'Number of days for which a guest can listen')
+    .option('--yes', SAME_PERSON)
     .addHelpText('after', examples('user add Anna --owner', 'user add Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await commands()).add(name, all(options)));
 

@@ -8,12 +8,13 @@ import { Client } from '../client.ts';
 import { fail } from '../exit.ts';
 import { base64Of } from '../input-file.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { plural, printable, quoted } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
 import { albumOrSong } from '../resolve/album-or-song.ts';
+import { profileOf } from '../resolve/person.ts';
 import { selectSongs } from '../resolve/selection.ts';
 
 export interface CorrectOptions extends ProfileOptions {
@@ -143,7 +144,7 @@ function checkSelection(songs: readonly SongJson[], { title, track }: CorrectOpt
 
 async function undoEdits(client: Client, songs: readonly SongJson[], options: ProfileOptions): Promise<void> {
   const undone = await client.api('POST /api/corrections/undo', {
-    body: { profile: profileOf(options), songs: songs.map(({ id }) => id) },
+    body: { profile: await profileOf(client, options), songs: songs.map(({ id }) => id) },
   });
   tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
 }
@@ -154,9 +155,8 @@ async function applyEdits(
   options: ProfileOptions,
 ): Promise<void> {
   const ids = songs.map(({ id }) => id);
-  await hintAtNewProfile(client, options);
   const written = await client.api('POST /api/corrections', {
-    body: { profile: profileOf(options), songs: ids, ...fields },
+    body: { profile: await profileOf(client, options), songs: ids, ...fields },
   });
 
   const changes = givenFields(fields).map(([field, value]) =>

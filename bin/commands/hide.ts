@@ -6,7 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -14,6 +14,7 @@ import { tellWritten, titleOf } from '../output/user-data.ts';
 import { findOne } from '../resolve/albums.ts';
 import { matchNamed } from '../resolve/named.ts';
 import { findComputer } from '../resolve/peer.ts';
+import { profileOf } from '../resolve/person.ts';
 import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs } from '../resolve/songs.ts';
 
@@ -38,8 +39,8 @@ function find(client: Client, kind: Kind, asked: string, profile: string): Promi
 
 export async function hide(words: readonly string[], options: HideOptions): Promise<void> {
   const kind = kindIn(options);
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   if (words.length === 0) return list(await hiddenBy(client, profile), profile, options);
 
   const found: { readonly ids: Ids; readonly name: string } = kind
@@ -52,15 +53,14 @@ export async function hide(words: readonly string[], options: HideOptions): Prom
         name: songs.map(titleOf).join(', '),
       }));
 
-  await hintAtNewProfile(client, options);
   const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
   tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
 }
 
 export async function unhide(words: readonly string[], options: HideOptions): Promise<void> {
   const kind = kindIn(options);
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
 
   const asked = words.join(' ');
   const things = matchNamed(await hiddenBy(client, profile, kind), asked, nameOf);

@@ -11,14 +11,13 @@ import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
+import { nameForAccount } from '../resolve/new-account.ts';
 import { accountChoicesOf, type AddOptions, asked, type UserOptions } from './user.ts';
-
-type InviteOptions = AddOptions & { readonly yes?: boolean };
 
 const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
 /** Warns and asks if the invited person would get the playlists, likes and history that the name already has. */
-async function confirmExistingData(client: Client, name: string, options: InviteOptions): Promise<void> {
+async function confirmExistingData(client: Client, name: string, options: AddOptions): Promise<void> {
   const known = findProfile(await client.api('GET /api/profiles'), name);
   // A former name, or someone who can already log in, needs no warning, because the peer refuses that invitation.
   if (known === undefined || comparable(known.name) !== comparable(folded(name))) return;
@@ -29,17 +28,18 @@ async function confirmExistingData(client: Client, name: string, options: Invite
   await confirm('Create the invitation?', options);
 }
 
-export async function invite(name: string, options: InviteOptions): Promise<void> {
+export async function invite(name: string, options: AddOptions): Promise<void> {
   const choices = accountChoicesOf(options);
   const { made, lan, gatewayName, local } = await asked(options, async (client, passwords) => {
     // Only one prompt at a time can read from the terminal.
     passwords.close();
-    await confirmExistingData(client, name, options);
+    const who = await nameForAccount(client, name, options);
+    if (!who.samePerson) await confirmExistingData(client, who.name, options);
     return {
       lan: (await client.api('GET /api/addresses'))[0]?.url,
       gatewayName: (await client.api('GET /api/status')).gatewayName,
       local: client.url,
-      made: await client.api('POST /api/invitations', { body: { name, ...choices } }),
+      made: await client.api('POST /api/invitations', { body: { ...who, ...choices } }),
     };
   });
   const url = (lan ?? local) + made.path;

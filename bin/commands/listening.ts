@@ -1,15 +1,15 @@
 // The command `listening`, which shows or changes whether other people can see what a person listens to.
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { privacyNotice } from '../output/privacy.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
+import { profileOf } from '../resolve/person.ts';
 
 export async function listening(wanted: 'private' | 'visible' | undefined, options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (wanted) await hintAtNewProfile(client, options);
+  const profile = await profileOf(client, options);
   const written =
     wanted && (await client.api('POST /api/privacy', { body: { profile, privateListening: wanted === 'private' } }));
   const privacy = await client.api('GET /api/privacy', { query: { profile } });

@@ -5,11 +5,12 @@ import type { StarJson } from '../../lib/api/stars.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { profileOf } from '../resolve/person.ts';
 import { chooseSongs, looksLikeSongId, songById, songNamed } from '../resolve/songs.ts';
 
 const RATING = /^[0-5]$/;
@@ -17,20 +18,19 @@ const RATING = /^[0-5]$/;
 const RATINGS = [null, 1, 2, 3, 4, 5] as const;
 
 export async function star(words: readonly string[], options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const found = await chooseSongs(client, words, { all: false });
   const songs = found.map(({ id }) => id);
 
-  await hintAtNewProfile(client, options);
   const starred = await client.api('POST /api/stars', { body: { profile, songs, starred: true } });
   tellWritten(options, { ...starred, songs }, `Liked ${found.map(titleOf).join(', ')}`);
 }
 
 /** Removes stars. The search terms are matched against the starred songs. */
 export async function unstar(words: readonly string[], options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const gone = await findMarked(client, words, await readStars(client, profile));
   if (gone.length === 0) {
     throw new PeerError(
@@ -45,8 +45,9 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
 }
 
 export async function stars(options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
-  const all = await readStars(await Client.any(dataFolder(options)), profile);
+  const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
+  const all = await readStars(client, profile);
   if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
     process.stdout.write(`${profile} has no liked songs yet. To like one, ${runHere('like SONG')}\n`);
@@ -60,8 +61,7 @@ export async function rate(
   words: readonly string[],
   options: ProfileOptions,
 ): Promise<void> {
-  const profile = profileOf(options);
-  if (typed === undefined) return listRatings(await Client.any(dataFolder(options)), profile, options);
+  if (typed === undefined) return listRatings(await Client.any(dataFolder(options)), options);
   if (!RATING.test(typed) || words.length === 0) {
     throw new PeerError(
       'BAD_USAGE',
@@ -71,6 +71,7 @@ export async function rate(
 
   const rating = RATINGS[Number(typed)] ?? null;
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const found =
     rating === null
       ? await findMarked(client, words, await readRatings(client, profile))
@@ -83,7 +84,6 @@ export async function rate(
   }
 
   const songs = found.map(({ songId }) => songId);
-  await hintAtNewProfile(client, options);
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (const song of songs) {
     const rated = await client.api('POST /api/ratings', { body: { profile, song, rating } });
@@ -95,9 +95,10 @@ export async function rate(
   tellWritten(options, { acknowledged, songs, rating }, line);
 }
 
-async function listRatings(client: Client, profile: string, { json }: ProfileOptions): Promise<void> {
+async function listRatings(client: Client, options: ProfileOptions): Promise<void> {
+  const profile = await profileOf(client, options);
   const all = await readRatings(client, profile);
-  if (json) process.stdout.write(`${JSON.stringify(all)}\n`);
+  if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
     process.stdout.write(`${profile} hasn't rated any songs yet. To rate one, ${runHere('rate 4 SONG')}\n`);
   else process.stdout.write(`${ratingTable(all, lookOf(process.stdout))}\n`);

@@ -8,7 +8,7 @@ import type { Client } from '../client.ts';
 import { agrees, confirm } from '../confirm.ts';
 import { rememberMovedProfile } from '../options/network-profiles.ts';
 import { Passwords } from '../options/passwords.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { chosenProfile, type ProfileOptions, rememberedProfile, systemProfile } from '../options/profile.ts';
 import { runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
 
@@ -25,9 +25,11 @@ export interface BringOptions extends MoveOptions {
 const NETWORK_ID = /^[0-9a-f]{8,32}$/i;
 
 const mayAsk = ({ yes }: MoveOptions): boolean => process.stdin.isTTY && !yes;
+/** The user's own name. A person whom a command merely took as the house's only one may be somebody else. */
+const ownName = (options: MoveOptions): string => options.profile ?? chosenProfile(options) ?? systemProfile();
 /** Names the person whose private data enters an open house without a question. If the user can be asked, only
  *  --profile names one, because the default profile may belong to the computer's previous owner. */
-const selfOf = (options: MoveOptions): string | undefined => (mayAsk(options) ? options.profile : profileOf(options));
+const selfOf = (options: MoveOptions): string | undefined => (mayAsk(options) ? options.profile : ownName(options));
 const listed = (names: readonly string[]): string => printable(names.join(', '));
 const isSameName = (a: string, b: string): boolean => comparable(folded(a)) === comparable(folded(b));
 
@@ -159,15 +161,15 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
 
 /** Carries out `house join --bring`, which copies user data from the previous house. */
 export async function bringData(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
-  const { profile, alone, ...defaults } = options;
-  const body = { code, alone, bring: true, profile, self: profileOf(options), exposeOthers: options.yes };
+  const { profile, alone } = options;
+  const body = { code, alone, bring: true, profile, self: ownName(options), exposeOthers: options.yes };
   // A merge goes in one request: it has no questions left, and with --profile it must be refused before it happens.
   const hasQuestions = (mayAsk(options) || options.same) && (alone || !NETWORK_ID.test(code ?? ''));
   const network = await (hasQuestions
     ? askAndBring(client, code, options)
     : client.api('POST /api/network/join', { body }));
   // If the user was copied under a new name, that name is remembered, or later commands would act as their namesake.
-  const own = network.namesakes?.find(({ name }) => isSameName(name, profileOf(defaults)));
+  const own = network.namesakes?.find(({ name }) => isSameName(name, rememberedProfile(options) ?? systemProfile()));
   if (own) await rememberMovedProfile(own, options);
   return network;
 }

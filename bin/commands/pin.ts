@@ -7,13 +7,14 @@ import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { collectionName, collectionsText, collectionState, pinsText } from '../output/copies.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { findOne } from '../resolve/albums.ts';
+import { profileOf, viewerOf } from '../resolve/person.ts';
 import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
 
@@ -66,12 +67,15 @@ function kindIn(words: readonly string[], { album, playlist, liked }: PinOptions
 }
 
 async function pinCollection(words: readonly string[], options: PinOptions, pinned: boolean): Promise<void> {
-  const [kind = 'likes', asked, profile] = [kindIn(words, options), words.join(' '), profileOf(options)];
+  const [kind = 'likes', asked] = [kindIn(words, options), words.join(' ')];
   const client = await Client.local(dataFolder(options));
   const finders = {
     album: async () => (await findOne(client, 'albums', asked, 'change')).id,
-    playlist: async () => (await findPlaylist(client, asked, profile)).id,
-    likes: async () => findProfile(await client.api('GET /api/profiles'), profile)?.id ?? comparable(profile),
+    playlist: async () => (await findPlaylist(client, asked, await viewerOf(client, options))).id,
+    likes: async () => {
+      const profile = await profileOf(client, options);
+      return findProfile(await client.api('GET /api/profiles'), profile)?.id ?? comparable(profile);
+    },
   };
   const id = await finders[kind]();
   const before = await client.api('GET /api/pins/collections');

@@ -9,7 +9,7 @@ import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { privacyNotice } from '../output/privacy.ts';
 import { lookOf } from '../output/table.ts';
@@ -19,6 +19,7 @@ import { type AddedPlace, addToQueue } from '../player/add-to-queue.ts';
 import { listen } from '../player/listen.ts';
 import { type DeviceOptions, playOn } from '../player/play-on.ts';
 import { pageSource } from '../player/queue-source.ts';
+import { profileOf, viewerOf } from '../resolve/person.ts';
 import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
 import { selectSongs } from '../resolve/selection.ts';
 
@@ -26,8 +27,8 @@ type All = { readonly all?: boolean };
 
 export async function list(options: ProfileOptions & All & { readonly deleted?: boolean }): Promise<void> {
   if (options.deleted) return (await import('./recovery/deleted-playlists.ts')).list(options);
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await (options.all ? viewerOf : profileOf)(client, options);
   const playlists = await client.api('GET /api/playlists', { query: { profile: options.all ? undefined : profile } });
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
   const none = options.all ? 'There are no playlists' : `${profile} has no playlists`;
@@ -45,7 +46,7 @@ export async function list(options: ProfileOptions & All & { readonly deleted?: 
 
 export async function show(name: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const { id } = await findPlaylist(client, name.join(' '), profileOf(options));
+  const { id } = await findPlaylist(client, name.join(' '), await viewerOf(client, options));
   const playlist = await readPlaylist(client, id);
   process.stdout.write(
     options.json ? `${JSON.stringify(playlist)}\n` : `${playlistText(playlist, lookOf(process.stdout))}\n`,
@@ -63,12 +64,11 @@ export async function create(
   words: readonly string[],
   { rule, any, order, limit, ...options }: ProfileOptions & RuleOptions & { readonly private?: boolean },
 ): Promise<void> {
-  const profile = profileOf(options);
   const name = playlistName(words.join(' '));
   const rules = rulesFrom({ rule, any, order, limit });
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const visibility = options.private ? 'private' : undefined;
-  await hintAtNewProfile(client, options);
   const created = await client.api('POST /api/playlists', { body: { profile, name, rules, visibility } });
   const called = printable(quoted(name));
   const next = rules
@@ -93,7 +93,7 @@ export async function add(
   { all = false, album, artist, ...options }: AddOptions,
 ): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const profile = profileOf(options);
+  const profile = await viewerOf(client, options);
   const { playlist, words } =
     (album ?? artist)
       ? { playlist: await findPlaylist(client, typed.join(' '), profile, 'edit'), words: [] }
@@ -131,8 +131,8 @@ export async function play(
   { shuffle = false, player, on, yes, place, ...options }: PlayOptions,
 ): Promise<void> {
   if (on && player !== undefined) throw new PeerError('BAD_USAGE', "--on can't be combined with --player");
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const playlist = await readPlaylist(client, (await findPlaylist(client, name.join(' '), profile)).id);
   const songs = playlist.items.flatMap(({ song }) => song ?? []);
   const missing = playlist.items.length - songs.length;
@@ -142,7 +142,6 @@ export async function play(
       printable(missing > 0 ? `none of the songs in ${playlist.name} are available` : `${playlist.name} is empty`),
     );
   if (missing > 0) process.stderr.write(`Skipping ${plural(missing, 'unavailable song')}\n`);
-  await hintAtNewProfile(client, options);
   const source = pageSource('playlists', playlist);
   if (place) return addToQueue(client, songs, { place, on: on?.join(' '), profile, shuffle, source });
   if (on) return playOn(client, songs, { on: on.join(' '), profile, yes, shuffle, source });
@@ -153,7 +152,10 @@ export async function play(
 export async function remove(name: string, numbers: readonly string[], options: ProfileOptions): Promise<void> {
   for (const number of numbers) if (number.length < 16) numberIn(number);
   const client = await Client.any(dataFolder(options));
-  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options), 'edit')).id);
+  const playlist = await readPlaylist(
+    client,
+    (await findPlaylist(client, name, await viewerOf(client, options), 'edit')).id,
+  );
   const items = [...new Set(numbers.map((number) => itemAt(playlist, number)))];
   if (items.length > HTTP_SONGS_MAX)
     throw new PeerError(
@@ -172,7 +174,10 @@ export async function remove(name: string, numbers: readonly string[], options: 
 export async function move(name: string, from: string, to: string, options: ProfileOptions): Promise<void> {
   const target = numberIn(to);
   const client = await Client.any(dataFolder(options));
-  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options), 'edit')).id);
+  const playlist = await readPlaylist(
+    client,
+    (await findPlaylist(client, name, await viewerOf(client, options), 'edit')).id,
+  );
   const item = itemAt(playlist, from);
   if (target > playlist.items.length) {
     throw new PeerError(
@@ -196,7 +201,7 @@ export async function move(name: string, from: string, to: string, options: Prof
 export async function rename(name: string, words: readonly string[], options: ProfileOptions): Promise<void> {
   const newName = playlistName(words.join(' '));
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name, profileOf(options), 'edit');
+  const playlist = await findPlaylist(client, name, await viewerOf(client, options), 'edit');
   const renamed = await client.api('POST /api/playlists/:id/rename', {
     params: { id: playlist.id },
     body: { name: newName },
@@ -205,8 +210,8 @@ export async function rename(name: string, words: readonly string[], options: Pr
 }
 
 export async function setVisibility(name: string, visibility: Visibility, options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const playlist = await findPlaylist(client, name, profile, 'own');
   const changed = await client.api('POST /api/playlists/:id/visibility', {
     params: { id: playlist.id },
@@ -221,7 +226,7 @@ export async function setVisibility(name: string, visibility: Visibility, option
 
 export async function describe(name: string, words: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name, profileOf(options), 'edit');
+  const playlist = await findPlaylist(client, name, await viewerOf(client, options), 'edit');
   const changed = await client.api('POST /api/playlists/:id/comment', {
     params: { id: playlist.id },
     body: { comment: words.join(' ') },
@@ -236,10 +241,11 @@ export async function describe(name: string, words: readonly string[], options: 
 /** The command `playlist delete`. JavaScript reserves the shorter name. */
 export async function deletePlaylist(name: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name.join(' '), profileOf(options), 'own');
+  const profile = await profileOf(client, options);
+  const playlist = await findPlaylist(client, name.join(' '), profile, 'own');
   const deleted = await client.api('POST /api/playlists/:id/delete', {
     params: { id: playlist.id },
-    body: { profile: profileOf(options) },
+    body: { profile },
   });
   const undo = commandFor(`playlist restore ${shortId(playlist.id)}`);
   tellWritten(

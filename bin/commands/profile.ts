@@ -3,9 +3,10 @@ import { currentNameIn, permanentNameIn } from '../../lib/user-data/profile-name
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions, rememberedProfile, rememberProfile } from '../options/profile.ts';
+import { type ProfileOptions, rememberProfile } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { printable } from '../output/text.ts';
+import { defaultPerson } from '../resolve/person.ts';
 import { rename } from './user.ts';
 
 export async function profile(
@@ -25,9 +26,17 @@ export async function profile(
     .then((client) => client.api('GET /api/profiles'))
     .catch(() => []);
   if (words.length > 0) await rememberProfile(permanentNameIn(profiles, words.join(' ')), options);
-  const name = currentNameIn(profiles, profileOf(options));
-  const remembered = rememberedProfile(options) !== undefined;
+
+  const person = defaultPerson(profiles, options);
+  const remembered = person.kind === 'remembered';
+  if (person.kind === 'several') {
+    const text = `This house has several people (${person.names}). To choose one, ${runHere('profile NAME')}`;
+    return void process.stdout.write(`${options.json ? JSON.stringify({ name: null, remembered }) : text}\n`);
+  }
+
+  const name = currentNameIn(profiles, person.name);
   if (options.json) return void process.stdout.write(`${JSON.stringify({ name, remembered })}\n`);
-  const origin = remembered ? '' : `, your username on this computer. To change it, ${runHere('profile NAME')}`;
+  const why = person.kind === 'username' ? 'your username on this computer' : 'the only person in this house';
+  const origin = remembered ? '' : `, ${why}. To change it, ${runHere('profile NAME')}`;
   process.stdout.write(`Commands act as ${printable(name)}${origin}\n`);
 }

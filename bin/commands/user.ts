@@ -1,7 +1,6 @@
 // Manages the people of a private house: their accounts, and the passwords of their music apps.
 import type { UserJson } from '../../lib/api/users.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { NoAnswerError, Passwords } from '../options/passwords.ts';
@@ -10,6 +9,8 @@ import { warnOfLockedPeople } from '../output/locked-people.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
+import { nameForAccount } from '../resolve/new-account.ts';
+import { defaultPerson } from '../resolve/person.ts';
 
 export interface UserOptions extends DataOptions {
   readonly json?: boolean;
@@ -22,6 +23,7 @@ export interface AddOptions extends UserOptions {
   readonly owner?: boolean;
   readonly guest?: boolean;
   readonly days?: string;
+  readonly yes?: boolean;
 }
 
 const WHOLE = /^[1-9]\d{0,3}$/;
@@ -77,21 +79,13 @@ export function accountChoicesOf({ owner, guest, days }: AddOptions): { rank: Us
 export async function add(name: string, options: AddOptions): Promise<void> {
   const choices = accountChoicesOf(options);
   const made = await asked(options, async (client, passwords) => {
-    await warnIfReused(client, name);
-    return client.api('POST /api/users/add', { body: { name, ...choices, password: await passwords.fresh(name) } });
+    // Only one prompt at a time can read from the terminal.
+    if (process.stdin.isTTY) passwords.close();
+    const who = await nameForAccount(client, name, options);
+    const body = { ...who, ...choices, password: await passwords.fresh(who.name) };
+    return client.api('POST /api/users/add', { body });
   });
   process.stdout.write(options.json ? `${JSON.stringify(made)}\n` : madeLine(made));
-}
-
-/** Runs before the password prompt, where there is still time to cancel. */
-async function warnIfReused(client: Client, name: string): Promise<void> {
-  const former = (await client.api('GET /api/profiles')).find(
-    (one) => one.formerAccount && comparable(one.name) === comparable(folded(name)),
-  );
-  if (former === undefined) return;
-  process.stderr.write(
-    `Warning: ${printable(former.name)} was in this house before. The new person gets their playlists, likes and listening history, including private ones. For a different person, choose another name.\n`,
-  );
 }
 
 const madeLine = ({ name, rank }: UserJson): string =>
@@ -152,7 +146,7 @@ export async function appRemove(name: string, app: string, options: UserOptions)
 
 /** Asks for the name and password of the first owner, after a house was made private. Without a terminal, it only
  *  prints the command that adds one. */
-export async function makeFirstOwner(options: DataOptions & { readonly profile: string }): Promise<void> {
+export async function makeFirstOwner(options: DataOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const users = await client.api('GET /api/users');
   if (users.some(({ rank }) => rank === 'owner')) return;
@@ -161,9 +155,10 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
     process.stdout.write(later);
     return;
   }
-  process.stdout.write(
-    printable(`Add yourself as the owner. Use the name ${options.profile} to keep your playlists and likes.`) + '\n',
-  );
+
+  const person = defaultPerson(await client.api('GET /api/profiles'), options);
+  const own = person.kind === 'several' ? `your name (${person.names})` : `the name ${printable(person.name)}`;
+  process.stdout.write(`Add yourself as the owner. Use ${own} to keep your playlists and likes.\n`);
   using passwords = new Passwords({ fromStdin: false });
   try {
     const name = (await passwords.text('Your name (leave blank to skip): ')).trim();
@@ -171,12 +166,11 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
       process.stdout.write(later);
       return;
     }
+
+    passwords.close();
+    const who = await nameForAccount(client, name, {});
     const made = await client.api('POST /api/users/add', {
-      body: {
-        name,
-        rank: 'owner',
-        password: await passwords.fresh(name),
-      },
+      body: { ...who, rank: 'owner', password: await passwords.fresh(who.name) },
     });
     process.stdout.write(madeLine(made));
   } catch (error) {

@@ -5,12 +5,13 @@ import { shortId } from '../../lib/ids.ts';
 import { wishlistCsv } from '../../lib/user-data/wishlist-csv.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import type { ProfileOptions } from '../options/profile.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { wishlistLines } from '../output/wishlist.ts';
 import { matchNamed } from '../resolve/named.ts';
+import { profileOf } from '../resolve/person.ts';
 
 const ALBUMS_SHOWN = 30;
 const MATCHES_NAMED = 5;
@@ -23,8 +24,8 @@ export async function list(options: ProfileOptions & { readonly csv?: boolean })
   const { json, csv } = options;
   if (json && csv) throw new PeerError('BAD_USAGE', "--json can't be combined with --csv");
 
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const query = json || csv ? { profile } : { profile, limit: ALBUMS_SHOWN };
   const wishlist = await client.api('GET /api/wishlist', { query });
 
@@ -50,11 +51,11 @@ export async function dismiss(
   options: ProfileOptions & { readonly undo?: boolean; readonly artist?: boolean },
 ): Promise<void> {
   const { undo = false, artist = false } = options;
-  const profile = profileOf(options);
   const asked = words.join(' ').trim();
   if (asked === '') throw new PeerError('BAD_USAGE', 'specify an album or artist');
 
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const listed = async (dismissed: boolean): Promise<readonly WishlistAlbumJson[]> =>
     (await client.api('GET /api/wishlist', { query: { profile, dismissed } })).albums;
   const albums = await listed(undo);

@@ -58,8 +58,10 @@ export class Passwords {
     return this.#ask(question, { isHidden: false });
   }
 
+  /** Lets another prompt read from the terminal. A later question opens it again. */
   close(): void {
     this.#reader?.terminal.close();
+    this.#reader = undefined;
   }
 
   [Symbol.dispose](): void {

@@ -44,8 +44,14 @@ const user = { ...personName, description: 'Name or ID' };
 const label = string({ minLength: 1, maxLength: 4 * LABEL_CHARACTERS_MAX, description: 'Name of the app or device' });
 export const password = string({ maxLength: 1_000 });
 
-/** The options of a new account: its rank and, for a guest, when it expires. */
+export const samePerson = {
+  ...flag,
+  description: "Required for a removed person's name. Confirms that it is the same person, who gets their data back.",
+};
+
+/** The options of a new account: its rank, when a guest's expires, and whether it is for someone who was removed. */
 export const accountChoices = {
+  samePerson,
   rank: { ...choice(RANKS), description: `${RANKS.join(', ')}. Default: member.` },
   days: integer({ minimum: 1, maximum: DAYS_MAX, description: 'Days until a guest account expires. Default: never.' }),
 };
@@ -70,7 +76,7 @@ const ProfilesSchema = array(
       formerAccount: {
         ...flag,
         description:
-          'True if its account was removed, is locked or has expired. A new account with this name inherits its data, including private data.',
+          'True if the person was removed, or their account is locked or has expired. A new account with this name needs `samePerson`, and inherits their data, including private data.',
       },
     },
   ),

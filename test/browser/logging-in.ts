@@ -8,3 +8,4 @@ import './app-parts/both-logins.ts';
 import './app-parts/privacy.ts';
 import './app-parts/renaming.ts';
 import './app-parts/inviting.ts';
+import './app-parts/former-people.ts';

@@ -11,11 +11,12 @@ import { codeOf, type ErrorCode, messageOf, PeerError } from '../../../lib/error
 import { FOLDERS_BELOW_SHELF_MAX, fromShelf } from '../../../storage/library/spoken/shelves.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../../options/profile.ts';
+import type { ProfileOptions } from '../../options/profile.ts';
 import { print } from '../../output/print.ts';
 import { progressLine } from '../../output/progress-line.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { resultLines, safetyLines } from '../../output/upload.ts';
+import { profileOf } from '../../resolve/person.ts';
 import { listUploads, undo } from './recent-uploads.ts';
 
 const POLL_MS = 500;
@@ -106,9 +107,9 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
   if (options.list) return listUploads(options);
   if (options.undo !== undefined) return undo(options.undo, options);
 
-  const profile = profileOf(options);
   const files = await filesOf(typed);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
 
   const progress = progressLine(process.stderr);
   const report = (lines: readonly string[]): void => {

@@ -8,7 +8,7 @@ import { ALARM_DEFAULTS } from '../../../lib/playback/alarm-defaults.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import type { ProfileOptions } from '../../options/profile.ts';
 import { commandFor } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
@@ -16,6 +16,7 @@ import { printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { findOne } from '../../resolve/albums.ts';
 import { findOnlineDevice } from '../../resolve/device.ts';
+import { profileOf, viewerOf } from '../../resolve/person.ts';
 import { findPlaylist } from '../../resolve/playlist.ts';
 
 type AddOptions = ProfileOptions &
@@ -78,7 +79,6 @@ async function chooseMusic(client: Client, profile: string, options: AddOptions)
 
 export async function add(typed: string, options: AddOptions): Promise<void> {
   const time = typed.padStart(5, '0');
-  const profile = profileOf(options);
   if (typed.length < 4 || !ALARM_TIME.test(time)) throw usage(`invalid time '${typed}'; use one like 7:00 or 19:30`);
   const settings = {
     timeZone: options.timeZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone,
@@ -88,11 +88,11 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
   };
 
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const music = await chooseMusic(client, profile, options);
   const device = (await findOnlineDevice(client, options.on?.join(' ') ?? '')).id;
   const fallback = options.fallback ? (await findOnlineDevice(client, options.fallback.join(' '))).id : null;
 
-  await hintAtNewProfile(client, options);
   const saved = await client.api('POST /api/alarms', { body: { profile, time, ...settings, music, device, fallback } });
 
   const alarm = (await client.api('GET /api/alarms', { query: { profile } })).find(({ id }) => id === saved.id);
@@ -102,8 +102,8 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
 }
 
 export async function list(options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   const alarms = await client.api('GET /api/alarms', { query: { profile } });
   if (options.json) return print(JSON.stringify(alarms));
   if (alarms.length === 0)
@@ -139,8 +139,8 @@ export async function list(options: ProfileOptions): Promise<void> {
 }
 
 export async function remove(asked: string | undefined, options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await profileOf(client, options);
   // `asked[3]` requires at least four characters, as in 7:00.
   const [alarm, another] = (await client.api('GET /api/alarms', { query: { profile } })).filter(
     ({ id, time }) => asked === undefined || (asked[3] && (time === asked.padStart(5, '0') || id.startsWith(asked))),
@@ -154,7 +154,7 @@ export async function remove(asked: string | undefined, options: ProfileOptions)
 
 export async function silence(action: 'snooze' | 'stop', options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const all = await client.api('GET /api/alarms/ringing', { query: { profile: profileOf(options) } });
+  const all = await client.api('GET /api/alarms/ringing', { query: { profile: await viewerOf(client, options) } });
   // Other people's ringing alarms count too. A snoozed alarm only counts for `stop`, and if it is the person's own.
   const possible = all.filter(({ isOwn, snoozedUntilMs }) => !snoozedUntilMs || (isOwn && action === 'stop'));
   // If the person has alarms of their own among these, the others are left alone, since someone may still need them.

@@ -1,14 +1,14 @@
 // The command `explicit`, which shows or changes whether explicit songs play for a person.
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import type { ProfileOptions } from '../../options/profile.ts';
 import { printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
+import { profileOf } from '../../resolve/person.ts';
 
 export async function explicit(wanted: 'on' | 'off' | undefined, options: ProfileOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (wanted) await hintAtNewProfile(client, options);
+  const profile = await profileOf(client, options);
   const written = wanted && (await client.api('POST /api/explicit', { body: { profile, allowed: wanted === 'on' } }));
   const setting = await client.api('GET /api/explicit', { query: { profile } });
   const lock = setting.locked ? ' Only an owner can turn them on.' : '';

@@ -6,13 +6,13 @@ import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { checkPlayOptions } from '../../options/play-conflicts.ts';
-import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
 import { writeOutput } from '../../output/file.ts';
 import { titleOf } from '../../output/user-data.ts';
 import { type AddedPlace, addToQueue } from '../../player/add-to-queue.ts';
 import { listen, listenToLibrary } from '../../player/listen.ts';
 import { type DeviceOptions, playOn, shuffleLibraryOn, takeTo } from '../../player/play-on.ts';
 import { selectLiked } from '../../resolve/liked.ts';
+import { profileOf, viewerOf } from '../../resolve/person.ts';
 import { selectSongs } from '../../resolve/selection.ts';
 import { play as playPlaylist } from '../playlist.ts';
 
@@ -39,9 +39,8 @@ export async function play(words: readonly string[], options: PlayOptions): Prom
 
 /** Shuffles the library, or else moves the person's playback to a device. */
 async function playWithoutSongs({ on, yes, shuffle, player, ...options }: PlayOptions): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (shuffle) await hintAtNewProfile(client, options);
+  const profile = await profileOf(client, options);
   if (!on) return listenToLibrary(client, { profile, player });
   return (shuffle ? shuffleLibraryOn : takeTo)(client, { on: on.join(' '), profile, yes });
 }
@@ -51,8 +50,8 @@ async function playSongs(
   { output, shuffle = false, album, artist, liked, on, yes, ...options }: PlayOptions,
   place: AddedPlace | undefined,
 ): Promise<void> {
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await (output === undefined || liked ? profileOf : viewerOf)(client, options);
   const device = on?.join(' ');
   const names = { album: album?.join(' '), artist: artist?.join(' ') };
   const { songs, source } = liked
@@ -64,7 +63,6 @@ async function playSongs(
     const what = output === undefined ? '--file' : '--output';
     throw new PeerError('BAD_USAGE', `${what} works with only one song, but ${songs.length} were selected`);
   }
-  if (output === undefined) await hintAtNewProfile(client, options);
   if (place) return addToQueue(client, songs, { place, on: device, profile, shuffle, source });
   if (device !== undefined) return playOn(client, songs, { on: device, profile, yes, shuffle, source });
   if (output !== undefined) return write(client, first, output, options.file);

@@ -5,7 +5,6 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
 import { wholeNumber } from '../../options/whole-number.ts';
 import { suggestionTable } from '../../output/recommendations.ts';
 import { lookOf } from '../../output/table.ts';
@@ -14,6 +13,7 @@ import { playSongs } from '../../player/play-songs.ts';
 import type { Named } from '../../player/queue-source.ts';
 import { PlayRecorder } from '../../player/record-plays.ts';
 import { findOne, isIdOf } from '../../resolve/albums.ts';
+import { profileOf, viewerOf } from '../../resolve/person.ts';
 import { findPlaylist } from '../../resolve/playlist.ts';
 import { chooseSongs } from '../../resolve/songs.ts';
 
@@ -43,13 +43,12 @@ export async function radio(words: readonly string[], options: RadioOptions): Pr
     throw new PeerError('BAD_USAGE', "--on can't be combined with --limit, --json, --to or --player");
   const count = limit === undefined ? LISTED : wholeNumber('--limit', limit, 1);
 
-  const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  const profile = await (isListing ? viewerOf : profileOf)(client, options);
   const seed = await beginning(client, words, { ...options, profile });
   const from = seed.id;
 
   if (!isListing) {
-    await hintAtNewProfile(client, options);
     return on
       ? playRadioOn(client, seed, { on: on.join(' '), profile, yes })
       : playRadio(client, { from, profile, player });

@@ -8,10 +8,11 @@ import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { Passwords } from '../../options/passwords.ts';
-import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import type { ProfileOptions } from '../../options/profile.ts';
 import { runHere } from '../../output/advice.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
+import { profileOf } from '../../resolve/person.ts';
 
 type Options = ProfileOptions & { readonly url?: string; readonly tokenStdin?: boolean };
 
@@ -39,8 +40,7 @@ async function readSecrets(prompts: readonly string[], { tokenStdin }: Options):
 
 export async function connect(service: ServiceName, options: Options): Promise<void> {
   const client = await Client.local(dataFolder(options));
-  const profile = profileOf(options);
-  await hintAtNewProfile(client, options);
+  const profile = await profileOf(client, options, { asksFirst: true });
 
   const prompts = service === 'lastfm' ? ['API key', 'Shared secret'] : ['User token'];
   const [first, apiSecret] = await readSecrets(prompts, options);
@@ -68,7 +68,7 @@ function skippedLines({ skipped, skippedPlays = [] }: ScrobblingJson): string[] 
 
 export async function status(options: Options): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const profile = profileOf(options);
+  const profile = await profileOf(client, options);
   const all = await client.api('GET /api/scrobbling', { query: { profile } });
 
   const lines = all.flatMap((link) => {
@@ -86,7 +86,7 @@ export async function status(options: Options): Promise<void> {
 
 export async function disconnect(service: ServiceName | undefined, options: Options): Promise<void> {
   const client = await Client.local(dataFolder(options));
-  const body = { profile: profileOf(options), service };
+  const body = { profile: await profileOf(client, options, { asksFirst: true }), service };
   const line = 'Disconnected. If another computer was sending, it stops once it has synced.';
   tellWritten(options, await client.api('POST /api/scrobbling/disconnect', { body }), line);
 }

@@ -5,13 +5,13 @@ import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
 import { Client } from '../../client.ts';
 import { base64Of } from '../../input-file.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { profileOf } from '../../options/profile.ts';
 import { runHere } from '../../output/advice.ts';
 import { print } from '../../output/print.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { type DeviceOptions, playStationOn } from '../../player/play-on.ts';
 import { playStation } from '../../player/play-station.ts';
+import { profileOf } from '../../resolve/person.ts';
 import { findStation } from '../../resolve/station.ts';
 
 type Options = DataOptions &
@@ -84,6 +84,6 @@ export async function play(words: readonly string[], { on, yes, player, ...optio
   if (on && player) throw new PeerError('BAD_USAGE', "--on can't be combined with --player");
   const client = await connect(options);
   const station = await findStation(client, words);
-  if (on) await playStationOn(client, station, { on: on.join(' '), profile: profileOf(options), yes });
+  if (on) await playStationOn(client, station, { on: on.join(' '), profile: await profileOf(client, options), yes });
   else await playStation(client, station, player);
 }

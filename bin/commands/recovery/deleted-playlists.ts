@@ -4,11 +4,12 @@ import { shortId } from '../../../lib/ids.ts';
 import { comparable, folded } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
-import { currentName, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { currentName, type ProfileOptions } from '../../options/profile.ts';
 import { commandFor, runHere } from '../../output/advice.ts';
 import { type Column, lookOf, table } from '../../output/table.ts';
 import { formatAge, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
+import { viewerOf } from '../../resolve/person.ts';
 import { nameAndId } from '../../resolve/playlist.ts';
 
 /** The start of an id must be this long to name a playlist. */
@@ -42,7 +43,7 @@ export async function list(options: ProfileOptions): Promise<void> {
 export async function restore(words: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const asked = words.join(' ');
-  const profile = comparable(await currentName(client, profileOf(options)));
+  const profile = comparable(await currentName(client, await viewerOf(client, options)));
 
   const hasName = (name: string): boolean => comparable(name) === comparable(folded(asked));
   const hasIdStart = (id: string): boolean => asked.length >= ID_CHARACTERS_MIN && id.startsWith(asked.toLowerCase());

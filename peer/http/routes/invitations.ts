@@ -7,6 +7,7 @@ import type { Account } from '../../user-data/accounts/account.ts';
 import type { Invitation } from '../../user-data/accounts/invitations.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
+import { checkSamePerson } from '../auth/former-people.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 import { startSession } from './session.ts';
@@ -39,11 +40,12 @@ export const invitationHandlers: Handlers<typeof invitationRoutes> = {
     });
   },
 
-  'POST /api/invitations': async ({ body: { name, rank = 'member', days }, core, access, request }) => {
+  'POST /api/invitations': async ({ body: { name, rank = 'member', days, samePerson }, core, access, request }) => {
     const visitor = await access.visitorOf(request);
     checkDays(rank, days);
     return inClosed(core, async (people) => {
       const owner = ownerOf(visitor, people);
+      checkSamePerson(people, { name, samePerson });
       const { invitation, secret } = await core.logins.invitations(people).create({ name, rank, days, owner });
       return { ...toJson(invitation), path: `${INVITATION_PAGE}#${secret}` };
     });

@@ -8,6 +8,7 @@ import type { People } from '../../user-data/user-data.ts';
 import { joinNearby } from '../auth/join-nearby.ts';
 import { addressOf } from '../auth/origins.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
+import { checkSamePerson } from '../auth/former-people.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 import { forbidden, manages } from './users.ts';
 
@@ -66,7 +67,9 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
 
     await core.people(async (people) => {
       await people.settled();
-      if (!hasOwner(people)) await people.accounts.add({ ...owner, rank: 'owner' });
+      if (hasOwner(people)) return;
+      checkSamePerson(people, owner);
+      await people.accounts.add({ ...owner, rank: 'owner' });
     });
     return network;
   },

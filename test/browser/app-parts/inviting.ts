@@ -178,6 +178,7 @@ appTest('an owner is told that an invitation was used twice, and invites the per
   await page.getByText('their invitation was used twice').waitFor();
   await button(page, 'More options: Ben').tap();
   await page.getByRole('menuitem', { name: 'Create invitation' }).tap();
+  await page.getByRole('radio', { name: /^Yes/ }).check();
   await button(page.getByRole('dialog'), 'Create invitation').tap();
   await page.getByText('Ben is locked out').waitFor({ state: 'detached' });
   t.match((await asMachine(peer, '/api/invitations')).json, [{ name: 'Ben' }]);

@@ -10,21 +10,12 @@ t.test('the profile is remembered, and --profile overrides it once', async (t) =
   t.match(JSON.parse(await run('profile', '--json')), { remembered: false });
   await run('like', 'alpha', '--profile', 'Ben');
   t.equal(await run('profile', 'Anna', 'Lee'), 'Commands act as Anna Lee\n');
-  t.equal((await attempt('like', 'beta')).stderr, '', 'a chosen profile needs no hint');
+  t.equal((await attempt('like', 'beta')).stderr, '', 'a chosen profile needs no note');
   t.match(await run('likes', '--profile', 'anna lee'), /Beta/);
   t.notMatch(await run('likes', '--profile', 'Ben'), /Beta/);
   t.match(await attempt('profile', ' '), { code: 2 });
   t.same(JSON.parse(await run('profile', '--json')), { name: 'Anna Lee', remembered: true });
   t.match(await quickly('profile', 'Ida', '--data', `${t.testdir()}/new`), { code: 0 }, 'without a peer');
-});
-
-t.test('a command that creates a profile for the username points to the existing ones', async (t) => {
-  const { run, attempt } = await commandHouse(t);
-  await run('like', 'alpha', '--profile', 'Anna Lee');
-  t.equal((await attempt('likes')).stderr, '', 'reading creates no profile');
-  const hint = /^Acting as a new person, .* someone else \(Anna Lee\), run: .* profile NAME\n$/;
-  t.match(await attempt('like', 'beta'), { code: 0, stderr: hint });
-  t.equal((await attempt('like', 'gamma')).stderr, '', 'the profile exists now');
 });
 
 t.test("someone else's playlist is found by a unique name, as far as its owner allows", async (t) => {

@@ -58,10 +58,6 @@ t.test('scripts make the first owner, who then decides', async (t) => {
     JSON.parse((await user(['list', '--json'])).stdout).map(({ name, apps }: any) => [name, apps]),
     [['Anna', []]],
   );
-  t.match(await user(['add', 'gil', '--as', 'Anna'], 'eight blue boats', PASSWORD), {
-    code: 0,
-    stderr: /^Warning: Gil was in this house before/,
-  });
 });
 
 t.test('playlists and listening can be made private once there are accounts', async (t) => {

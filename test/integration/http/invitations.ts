@@ -115,7 +115,11 @@ t.test('an invitation never opens an account that got its name later', async (t)
     await anna.ask('/api/users/remove', { user: name });
   }
   t.strictSame([(await accept(peer, ben)).status, (await accept(peer, dora)).status], [404, 404], 'nor their data');
-  t.equal((await accept(peer, await invite(anna, 'Dora'))).json.user.name, 'Dora', 'a new invitation does');
+  t.equal(
+    (await accept(peer, await invite(anna, 'Dora', { samePerson: true }))).json.user.name,
+    'Dora',
+    'a new invitation does',
+  );
 });
 
 t.test("an invitation ends after a week, and with its owner; a guest's days start when they accept", async (t) => {
@@ -244,7 +248,7 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
 
   const owner = await browserOf(here, 'Anna');
   t.equal((await owner.ask('/api/users/remove', { user: 'Cleo' })).status, 200);
-  const again = await invite(owner, 'Ben');
+  const again = await invite(owner, 'Ben', { samePerson: true });
   t.equal(await warnings('user', 'list'), '');
   await expectFixed(t, here, 'locked-out', 'invite');
   await arrives(there, again);

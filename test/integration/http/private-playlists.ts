@@ -116,14 +116,14 @@ async function annasSecretsFor(caller: Caller): Promise<{ playlist: boolean; lik
   return { playlist: await has('GET /api/playlists', SECRET.name), likes: await has('GET /api/stars', song) };
 }
 
-t.test("a removed account's data stays private, and goes to a new account with the same name", async (t) => {
+t.test("a removed account's data stays private, and goes to the same person's new account", async (t) => {
   await as.Anna.ask('POST /api/stars', { body: { profile: 'Anna', songs: [song], starred: true } });
   t.equal((await as.Nora.ask('POST /api/users/remove', { body: { user: 'Anna' } })).status, 200);
   for (const name of ['Anna', 'Nora', 'Ben'] as const)
     t.strictSame(await annasSecretsFor(as[name]), { playlist: false, likes: false }, name);
 
   const login = { name: 'Anna', password: PASSWORD };
-  await as.Nora.ask('POST /api/users/add', { body: login });
+  await as.Nora.ask('POST /api/users/add', { body: { ...login, samePerson: true } });
   const { pass } = (await as.nobody.ask('POST /api/login', { body: login })).json;
   t.strictSame(await annasSecretsFor(new Caller(peer, pass)), { playlist: true, likes: true });
   t.strictSame(await annasSecretsFor(as.Anna), { playlist: false, likes: false }, 'the old login stays invalid');

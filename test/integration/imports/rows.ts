@@ -27,6 +27,7 @@ t.test('rows of an import', async (t) => {
     await writeFile(path, typeof content === 'string' ? content : JSON.stringify(content));
     return path;
   }
+  await run('profile', 'Pia');
   const preview = (...args: string[]): Promise<string> => run('import', ...args, '--dry-run');
 
   await t.test('tables from YouTube Music, Shazam, a spreadsheet and a script are imported', async (t) => {

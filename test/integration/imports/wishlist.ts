@@ -106,7 +106,7 @@ t.test('in an open house', async (t) => {
     const as = ['--profile', 'Lastfm'];
     const story = /You own 25% of what you played. These 2 albums would make it 100%.\n.*\nIda Wren +Tides +2/;
     t.match(await run('wishlist', ...as), story);
-    t.match(await run('import', folderOf('Lastfm'), '--dry-run'), story);
+    t.match(await run('import', folderOf('Lastfm'), '--dry-run', '--profile', 'Nobody'), story);
     t.match(await attempt('wishlist', 'dismiss', 'i', ...as), { code: 2, stderr: /matches 2 albums/ });
     t.match(await attempt('wishlist', 'dismiss', 'ash', ...as), { code: 4, stderr: /nothing on Lastfm's wishlist/ });
     t.match(await run('wishlist', 'dismiss', 'wren', 'tides', ...as), /Removed Ida Wren - Tides/);

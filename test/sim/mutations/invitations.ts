@@ -11,6 +11,12 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     trace: { file: 'http/invitations', claim: 'an invitation never opens an account that got its name later' },
   },
   {
+    name: 'namesake-gets-removed-data',
+    why: 'Whoever is invited under the name of a removed person gets their private data unasked.',
+    patches: [{ file: 'peer/http/auth/former-people.ts', find: 'request.samePerson ||', replace: 'true ||' }],
+    trace: { file: 'http/former-people', claim: 'every route that gives out a name asks for samePerson' },
+  },
+  {
     name: 'invitation-admits-two',
     why: 'Whoever used an invitation first on a separated computer keeps the private data of the invited person.',
     patches: [{ file, find: 'invitation: id, ', replace: '' }],

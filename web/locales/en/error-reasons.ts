@@ -39,6 +39,7 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   needsComputerLogin: 'Open spotify-peer on the computer itself, and try again there.',
   needsPrivateHouse: 'Make your house private and add its people first.',
   noOwner: 'This house has no owner yet. Add yourself under People first.',
+  formerPerson: 'That name belonged to someone who was removed. Say whether it’s the same person.',
   resetElsewhere: ({ computer }) => `Reset this password on ${computer}, or ask an owner to change it.`,
   needsUpdate: ({ computers }) => common.needsUpdate(computers),
   passwordTooShort: ({ min }) => `A password must have at least ${min} characters.`,

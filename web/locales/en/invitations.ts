@@ -6,6 +6,9 @@ export const invitations = {
   create: 'Create invitation',
   hasData: (name: string): string =>
     `Whoever opens this invitation gets the playlists, likes and listening history of ${name}, including private ones. For a different person, choose another name.`,
+  samePerson: (name: string): string => `${name} was in this house before. Is this the same person?`,
+  yesSame: 'Yes, give back their playlists, likes and history, including private ones',
+  notSame: 'No, choose another name',
   rank: 'Invite as',
   may: {
     guest: 'Can only listen, on their own device.',

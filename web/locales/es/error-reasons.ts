@@ -38,6 +38,7 @@ export const errorReasons: Texts['errorReasons'] = {
   needsComputerLogin: 'Abre spotify-peer en el propio ordenador y vuelve a intentarlo allí.',
   needsPrivateHouse: 'Primero haz que tu casa sea privada y añade a sus personas.',
   noOwner: 'Esta casa aún no tiene propietario. Añádete primero en Personas.',
+  formerPerson: 'Ese nombre era de alguien a quien se quitó. Indica si es la misma persona.',
   resetElsewhere: ({ computer }) => `Restablece esta contraseña en ${computer} o pide a un propietario que la cambie.`,
   needsUpdate: ({ computers }) => common.needsUpdate(computers),
   passwordTooShort: ({ min }) => `La contraseña debe tener al menos ${min} caracteres.`,

@@ -6,6 +6,9 @@ export const invitations: Texts['invitations'] = {
   create: 'Crear invitación',
   hasData: (name) =>
     `Quien abra esta invitación recibirá las listas, los «Me gusta» y el historial de ${name}, incluido lo privado. Si es otra persona, elige otro nombre.`,
+  samePerson: (name) => `${name} ya estuvo en esta casa. ¿Es la misma persona?`,
+  yesSame: 'Sí, devolverle sus listas, «Me gusta» e historial, incluido lo privado',
+  notSame: 'No, elegir otro nombre',
   rank: 'Invitar como',
   may: {
     guest: 'Solo puede escuchar, en su propio dispositivo.',

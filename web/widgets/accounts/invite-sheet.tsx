@@ -70,9 +70,10 @@ function InviteForm({
 }): VNode {
   const rank = useSignal<Rank>('member');
   const days = useSignal(2);
-  const create = async (typed: { readonly name: string }): Promise<void> => {
+  const create = async (typed: { readonly name: string; readonly samePerson?: true }): Promise<void> => {
     const end = rank.value === 'guest' && days.value > 0 ? { days: days.value } : {};
-    onCreated(await api('POST /api/invitations', { body: { name: typed.name, rank: rank.value, ...end } }));
+    const body = { name: typed.name, samePerson: typed.samePerson, rank: rank.value, ...end };
+    onCreated(await api('POST /api/invitations', { body }));
   };
   return (
     <PersonForm action={words.create} onSend={create}>

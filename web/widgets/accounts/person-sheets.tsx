@@ -1,6 +1,7 @@
 // Dialogs that give people names and passwords.
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { UserJson } from '../../../lib/api/users.ts';
 import { findProfile } from '../../../lib/user-data/profile-names.ts';
 import { api } from '../../api/client.ts';
@@ -13,7 +14,7 @@ import { showToast } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { useUsers } from '../../state/users.ts';
 import { Warning } from './privacy.tsx';
-import { people as words } from '../../locales/later-texts.ts';
+import { invitations, people as words } from '../../locales/later-texts.ts';
 
 const NAME_CHARACTERS_MAX = 32;
 const PASSWORD_CHARACTERS_MIN = 8;
@@ -23,11 +24,14 @@ const PASSWORD_PATTERN = '.{0,200}';
 interface Login {
   readonly name: string;
   readonly password: string;
+  /** Set if the name is a removed person's, and the form says that it is for them. */
+  readonly samePerson?: true;
 }
 
 export const loginIn = (form: FormData): Login => ({
   name: String(form.get('name') ?? '').trim(),
   password: String(form.get('password')),
+  ...(form.has('samePerson') && { samePerson: true }),
 });
 
 /** Logs in with a new password, and reloads the data that was fetched with the old login. */
@@ -63,20 +67,43 @@ interface NameInputProps {
   readonly warning: (name: string) => string;
 }
 
+/** A form with this question can only be sent with Yes. */
+const SamePersonQuestion = ({ name, onNo }: { readonly name: string; readonly onNo: () => void }): VNode => (
+  <div class="setting-note" role="radiogroup" aria-label={invitations.samePerson(name)}>
+    <b>{invitations.samePerson(name)}</b>
+    <label class="line">
+      <input required type="radio" name="samePerson" />
+      {invitations.yesSame}
+    </label>
+    <label class="line">
+      <input type="radio" name="samePerson" onChange={onNo} />
+      {invitations.notSame}
+    </label>
+  </div>
+);
+
 export function NameInput({ value, own, warning }: NameInputProps): VNode {
   const typed = useSignal(value);
+  const input = useRef<HTMLInputElement>(null);
   const { all: accounts = [] } = useUsers();
   const known = findProfile(profiles.value, typed.value);
   const hasData = known !== undefined && known.name !== own && !accounts.some(({ name }) => name === known.name);
+
+  const chooseAnother = (): void => {
+    typed.value = '';
+    input.current?.focus();
+  };
+
   return (
     <>
       <label class="setting-field">
         {words.name}
         <span class="field">
           <input
+            ref={input}
             name="name"
             required
-            defaultValue={value}
+            value={typed.value}
             maxLength={NAME_CHARACTERS_MAX}
             pattern=".*\S.*"
             autocomplete="off"
@@ -87,7 +114,11 @@ export function NameInput({ value, own, warning }: NameInputProps): VNode {
           />
         </span>
       </label>
-      {hasData && <Warning text={warning(known.name)} />}
+      {known?.formerAccount ? (
+        <SamePersonQuestion key={known.id} name={known.name} onNo={chooseAnother} />
+      ) : (
+        hasData && <Warning text={warning(known.name)} />
+      )}
     </>
   );
 }

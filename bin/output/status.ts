@@ -14,7 +14,7 @@ import { remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
 import { leftOutSongsLines } from './left-out.ts';
-import { otherFilesLines } from './other-files.ts';
+import { extrasLines, otherFilesLines } from './other-files.ts';
 import { problemLines, type Report, type Section } from './problems.ts';
 import { lastVerifiedText } from './verification.ts';
 
@@ -244,6 +244,7 @@ export function statusText(
       ...problems('originals'),
     ),
     ...(status.copies?.protection?.backupDisks?.length ? otherFilesLines(catalog.otherFiles) : []).map((line) => shown('', line)),
+    ...extrasLines(status).map((line) => shown('', line)),
     ...titled('verified', ...verified, ...paragraphs('verified')),
     ...titled('trash', ...trashLines(status), ...problems('trash')),
     ...titled('disk', ...problems('disk')),

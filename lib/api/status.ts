@@ -237,7 +237,7 @@ const CatalogSchema = object(
       description:
         "Songs that are missing from this computer's readable or former music folders, and weren't seen to be deleted",
     },
-    otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
+    otherFiles: { ...count, description: "Files in this computer's music folders that no backup disk has" },
     rereading: {
       ...count,
       description: 'Songs whose tags are being rescanned after a program update or a change to their files',
@@ -407,6 +407,9 @@ const StatusSchema = object(
     },
     database: DatabaseSchema,
     lookup: { ...flag, description: 'Whether the house looks up missing lyrics and covers on the internet' },
+    extrasWithoutBackup: array(object({ id, name: text }), {
+      description: 'The computers with extras, such as booklets, that no backup disk has; absent if there are none',
+    }),
     missingLibraries: array(text, {
       description: 'Libraries that only a backup or a forgotten computer had; absent if there are none',
     }),
@@ -498,7 +501,7 @@ export const statusRoutes = {
     response: FilesSchema,
   },
   'GET /api/files/other': {
-    summary: "List the files in this computer's music folders that backups leave out, such as booklets",
+    summary: "List the files in this computer's music folders that no backup disk has, apart from songs",
     audience: 'machine',
     response: array(text),
   },

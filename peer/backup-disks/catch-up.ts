@@ -15,10 +15,13 @@ import type { Differences, LibrarySource } from './library-source.ts';
 import { batchesOf, hasSidecars, type Placement, Placer, type Workbench } from './placer.ts';
 import { Tidier } from './tidy.ts';
 
-/** What a song takes besides its bytes: the rest of its last block, and its lines in the index. */
 const OVERHEAD = { blockBytesMax: 131_072, indexBytes: 2_048 };
 /** A long catch-up also tidies up this often, because a retagged song is on the disk twice until then. */
 const TIDY_EVERY_MS: Millis = 60_000;
+
+/** What a file takes besides its bytes: the rest of its last block, and its lines in the index. */
+export const overheadOf = (blockBytes: number): number =>
+  Math.min(blockBytes, OVERHEAD.blockBytesMax) + OVERHEAD.indexBytes;
 
 export interface CatchUpResult {
   /** Songs with a file that isn't on the disk yet, and the size of those files that didn't fit. */
@@ -161,7 +164,7 @@ class Round {
 
   /** The bytes that these files are expected to take on the disk. */
   #costOf(placements: readonly Placement[]): number {
-    const overheadBytes = Math.min(this.#options.blockBytes, OVERHEAD.blockBytesMax) + OVERHEAD.indexBytes;
+    const overheadBytes = overheadOf(this.#options.blockBytes);
     return placements.reduce((sum, { layout }) => sum + sizeOf(layout) + overheadBytes, 0);
   }
 

@@ -30,8 +30,10 @@ import { type HeldGate, holdGate } from '../../storage/gate/gates.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { catchUp, type CatchUpOptions } from './catch-up.ts';
+import { type ExtrasOptions, ExtrasRound } from './extras/extras-round.ts';
 import type { KnownDisks } from './known-disks.ts';
 import type { OldFormat } from './old-format.ts';
+import type { Workbench } from './placer.ts';
 import { markedAsShared, returningAmong } from './returning-files.ts';
 import type { SharedBackups } from './shared-backups.ts';
 
@@ -45,13 +47,13 @@ const INSPECT_MS: Millis = 86_400_000;
 /** The least time between inspections that a person asks for: ten minutes for 20,000 files. */
 const RECHECK_MS = { min: 10_000, perFile: 30 };
 
-export interface ConnectedDiskOptions extends CatchUpOptions {
+export interface ConnectedDiskOptions extends CatchUpOptions, ExtrasOptions {
   readonly clock: Clock;
   readonly tasks: Tasks;
   readonly log: Log;
   readonly known: KnownDisks;
   readonly shared: SharedBackups;
-  readonly machine: { readonly isScanBusy: () => boolean };
+  readonly machine: ExtrasOptions['machine'] & { readonly isScanBusy: () => boolean };
   /** Called when its files have been checked, and after each catch-up. */
   readonly onProgress: (disk: ConnectedDisk) => void;
   readonly oldFormat: OldFormat;
@@ -83,6 +85,8 @@ export class ConnectedDisk {
   /** The further space that the disk needs; 0 unless it is full. */
   neededBytes = 0;
   error: string | null = null;
+  /** Whether the last catch-up left the extras out, because the scanner didn't know them yet. */
+  areExtrasPostponed = false;
   readonly #options: ConnectedDiskOptions;
   readonly #task: Task;
   readonly #gate: HeldGate;
@@ -100,6 +104,9 @@ export class ConnectedDisk {
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
   #mustCompareAll = true;
+  #haveExtrasChanged = false;
+  /** The number of this computer's extras that the disk still lacks. */
+  #lackingExtras = 0;
   /** Whether nothing is left to convert from the old format. */
   #isConverted = false;
   /** Whether the leftovers of interrupted writes have been cleaned up. */
@@ -155,8 +162,8 @@ export class ConnectedDisk {
     if (this.isPaused || this.isShared) return 'paused';
     if (this.error !== null) return 'failing';
     if (this.neededBytes > 0) return 'full';
-    if (this.#isWorking || this.#mustCompareAll || this.#changedSongs.size + this.#suspectKeys.size > 0)
-      return 'copying';
+    const hasChanges = this.#haveExtrasChanged || this.#changedSongs.size + this.#suspectKeys.size > 0;
+    if (this.#isWorking || this.#mustCompareAll || hasChanges) return 'copying';
     return this.#lacking.size > 0 ? 'waiting' : 'complete';
   }
 
@@ -241,6 +248,11 @@ export class ConnectedDisk {
     this.#task.request();
   }
 
+  extrasChanged(): void {
+    this.#haveExtrasChanged = true;
+    this.#task.request();
+  }
+
   /** Compares everything again. */
   review(): void {
     this.#mustCompareAll = true;
@@ -315,7 +327,7 @@ export class ConnectedDisk {
     this.#task.restAfter(performance.now() - startedAt);
   }
 
-  /** Converts what is left of the old format, copies the changed songs, and records what is still lacking. */
+  /** Converts what is left of the old format, copies the changed songs and extras, and records what is still lacking. */
   async #catchUp(signal: AbortSignal): Promise<void> {
     const { catalog, clock } = this.#options;
     const writer = new BackupWriter(this.backup);
@@ -338,10 +350,12 @@ export class ConnectedDisk {
     for (const [song, { computer }] of returning) this.#returning.set(computer, song);
     if (this.isShared) return this.review();
 
-    const { lacking, incomplete, error = unconverted.error } = await catchUp(differences, bench, this.#options);
+    const { lacking, incomplete, error: songError } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
 
+    const extrasError = await this.#catchUpExtras(bench, unconverted.neededBytes);
+    const error = songError ?? unconverted.error ?? extrasError;
     // Once no song is waiting, no retry follows that could clear an earlier error.
     if (error) this.#reportError(error);
     else if (isRetry || this.#lacking.size === 0) this.error = null;
@@ -354,6 +368,19 @@ export class ConnectedDisk {
     this.#scheduleRetry();
   }
 
+  /** @returns an error of the disk that kept an extra from being written */
+  async #catchUpExtras(bench: Workbench, unconvertedBytes: number): Promise<unknown> {
+    this.#haveExtrasChanged = false;
+    this.areExtrasPostponed = !this.#options.machine.extras.isKnown;
+    if (this.areExtrasPostponed) return undefined;
+
+    const songBytes = [unconvertedBytes, ...this.#lacking.values()].filter((bytes) => bytes > 0);
+    const { lacking, hasMadeRoom, error } = await new ExtrasRound(bench, this.#options).run(songBytes);
+    this.#lackingExtras = lacking;
+    if (hasMadeRoom) this.retry();
+    return error;
+  }
+
   /** The further space that the skipped files need. It is at least 1 if there are any, so the disk counts as full. */
   #shortfallBytes(unconvertedBytes: number): number {
     const lackingBytes = [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0);
@@ -362,7 +389,7 @@ export class ConnectedDisk {
   }
 
   #scheduleRetry(): void {
-    const waiting = this.#lacking.size + this.#incomplete.size;
+    const waiting = this.#lacking.size + this.#incomplete.size + this.#lackingExtras;
     if (waiting === 0 && this.#isConverted) return;
     const waitMs = Math.max(RETRY_MS, waiting * RETRY_MS_PER_SONG);
     if (this.#retryAt === Infinity) this.#retryAt = this.#options.clock.now() + waitMs;

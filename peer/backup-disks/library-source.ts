@@ -187,7 +187,7 @@ function isUpToDate(entry: IndexedSong, song: SongId, { names }: WantedPath, ind
 }
 
 /** Large reads are much quicker than the chunks that players get. The writer verifies the result. */
-async function* readOriginal(path: string, bytes: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+export async function* readOriginal(path: string, bytes: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
     for await (const block of inTurn(path, bytes, blocksOf(pathOnDisk(path), BLOCK_BYTES_MAX))) {
       signal.throwIfAborted();

@@ -20,7 +20,7 @@ import type { Sidecar } from '../recovery/sidecars.ts';
 import { DiskPaths, inMusic, pathKey } from './disk-paths.ts';
 
 /** A batch shares its syncs of the folders and of the index, and nothing in it counts until all of it is done. */
-const BATCH = { songs: 128, bytes: 128e6 };
+export const BATCH = { songs: 128, bytes: 128e6 };
 const SONGS_AT_ONCE = 4;
 /** Stands in for the key of a sidecar that nobody could supply. */
 export const MISSING = '';

@@ -7,6 +7,7 @@ import { TRASH_KEPT_MS } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
 import {
+  type IndexedExtra,
   type IndexedSidecar,
   type IndexedSong,
   type IndexEntry,
@@ -64,6 +65,14 @@ export function sidecarsLeftBy(index: BackupIndex, removed: readonly IndexedSong
 export const expiredSidecars = (index: BackupIndex, nowMs: WallClock): IndexedSidecar[] =>
   unusedSidecars(index).filter((entry) => isExpired(entry, nowMs));
 
+/** An extra that left with its album stays for as long as the album's songs do. */
+export const expiredExtras = (index: BackupIndex, nowMs: WallClock): IndexedExtra[] =>
+  index.extras.filter(
+    (entry) =>
+      isExpired(entry, nowMs) &&
+      entry.origins.every(({ songs }) => songs.every((song) => index.songsWith(song).length === 0)),
+  );
+
 export const duplicateSidecars = (index: BackupIndex): IndexedSidecar[] =>
   unusedSidecars(index).filter(({ content }) => index.sidecarsWith(content).some(isInMusic));
 
@@ -78,8 +87,10 @@ export function sidecarStates(index: BackupIndex, nowMs: WallClock): IndexedSide
 /** The damaged files that have an intact replacement, marked to move to Deleted. They aren't removed, because the
  *  damage may be an edit that kept the size and time. */
 export function replacedDamage(index: BackupIndex, nowMs: WallClock): IndexEntry[] {
-  const replacementsOf = (entry: IndexEntry): IndexEntry[] =>
-    entry.kind === 'song' ? index.songsWith(entry.song) : index.sidecarsWith(entry.content);
+  const replacementsOf = (entry: IndexEntry): IndexEntry[] => {
+    if (entry.kind === 'extra') return index.extrasWith(entry.file).filter(({ name }) => name === entry.name);
+    return entry.kind === 'song' ? index.songsWith(entry.song) : index.sidecarsWith(entry.content);
+  };
   return [...index.entries.values()]
     .filter((entry) => entry.fault === 'damaged' && isInMusic(entry) && replacementsOf(entry).length > 0)
     .map((entry) => ({ ...entry, state: 'retagged', sinceMs: nowMs }));

@@ -1,4 +1,4 @@
-// Carries out what deletions.ts and tidy-plan.ts decide. Nothing else removes a backup's files.
+// Carries out what deletions.ts and tidy-plan.ts decide. Nothing else removes a backup's songs or sidecars.
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
 import { PREFIX_BYTES_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -49,15 +49,21 @@ export class Tidier {
     await backup.save(changed.filter(({ key }) => this.#index.entries.has(key)));
     await backup.save([...plan.sidecarStates(this.#index, this.#now), ...plan.replacedDamage(this.#index, this.#now)]);
 
-    // A retagged file moves out of Music before its successor takes its name, so the two are never being moved at once.
-    await this.#inSteps(plan.misplaced(this.#index, this.#now), (some) => writer.move(some));
-    const renamed: IndexEntry[] = [];
-    for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
-    await this.#inSteps(renamed, (some) => writer.move(some));
-
+    await this.moveFiles();
     await this.#inSteps(plan.successions(this.#index), (some) => this.#dropAudio(some));
     await this.#inSteps(plan.outgrown(this.#index, longerSongs), (some) => this.#dropAudio(some));
     await writer.remove(plan.duplicateSidecars(this.#index));
+  }
+
+  /** Moves files to the folders that their states call for, and to names that have become free. */
+  async moveFiles(): Promise<void> {
+    const { backup, writer } = this.#bench;
+    // A retagged file moves out of Music before its successor takes its name, so the two are never being moved at once.
+    await this.#inSteps(plan.misplaced(this.#index, this.#now), (some) => writer.move(some));
+
+    const renamed: IndexEntry[] = [];
+    for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
+    await this.#inSteps(renamed, (some) => writer.move(some));
   }
 
   /** Call this after `run`, which takes the files that must stay out of Deleted. */
@@ -70,6 +76,7 @@ export class Tidier {
     });
     await this.#removeSongs(expired);
     await this.#bench.writer.remove(plan.expiredSidecars(this.#index, this.#now));
+    await this.#bench.writer.remove(plan.expiredExtras(this.#index, this.#now));
   }
 
   get #now(): WallClock {

@@ -29,7 +29,7 @@ export interface StatusFacts {
   readonly copiesDiskMissing: boolean;
   readonly music: Pick<
     OwnMusic,
-    'folderWarnings' | 'ignoreNotices' | 'lostPlaces' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'
+    'folderWarnings' | 'ignoreNotices' | 'lostPlaces' | 'progress' | 'scanning' | 'sample' | 'stats'
   >;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
@@ -40,6 +40,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { catalog, roles, neighbours, replica, sharing } = session;
   const { chunks } = session.cache;
   const missingLibraries = session.people.libraryNames.missing();
+  const withoutBackup = session.savedExtras.computersWithout.filter((id) => id === self.id || !catalog.leaves(id));
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: networkStatus(session, facts),
@@ -59,6 +60,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     database: facts.database,
     copiesDiskMissing: facts.copiesDiskMissing,
     ...(missingLibraries.length > 0 && { missingLibraries }),
+    ...(withoutBackup.length > 0 && { extrasWithoutBackup: withoutBackup.map((id) => ({ id, name: nameOf(id) })) }),
     lookup: session.people.lookup.isOn(),
     cache: { bytes: chunks.bytes, bytesMax: chunks.bytesMax, songs: chunks.songs },
     playback: playbackShown(music.stats, sharing.payloads.rates(), nameOf),
@@ -110,7 +112,7 @@ function memberStatuses({ members, roles, catalog }: Session): StatusJson['membe
   }));
 }
 
-function catalogStatus({ catalog }: Session, { music }: StatusFacts): StatusJson['catalog'] {
+function catalogStatus({ catalog, savedExtras }: Session, { music }: StatusFacts): StatusJson['catalog'] {
   const { problems, rereading } = music.progress;
   return {
     ...catalog.counts,
@@ -122,6 +124,6 @@ function catalogStatus({ catalog }: Session, { music }: StatusFacts): StatusJson
     lostSongs: music.lostPlaces().reduce((sum, { songs, isAway }) => sum + (isAway ? 0 : songs), 0),
     ignoredSongs: music.ignoreNotices.reduce((sum, { songs }) => sum + songs, 0),
     rereading,
-    otherFiles: music.otherFiles.length,
+    otherFiles: savedExtras.otherFiles.length,
   };
 }

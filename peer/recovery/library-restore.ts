@@ -4,8 +4,10 @@ import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
+import type { Backup } from '../../storage/backup-disk/backup.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { BookFolders } from './book-folders.ts';
+import { ConnectedExtras } from './connected-extras.ts';
 import type { Destination } from './destinations.ts';
 import { pathText, type SongPath, songPathOf } from './file-names.ts';
 import { NamedFolder } from './named-folder.ts';
@@ -28,6 +30,7 @@ export interface LibraryRestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
     readonly sharing: Readers;
+    readonly backupDisks: { readonly connected: readonly { readonly backup: Backup }[] };
   }>;
   /** Only if stored names are used. Resolves to undefined if the computers that have the names don't answer. */
   readonly destinationsOf?: ((source: Source) => Promise<readonly Destination[] | undefined>) | undefined;
@@ -56,6 +59,7 @@ export class LibraryRestore implements RestoreSource {
   readonly #books = new BookFolders();
   /** The songs that their track numbers don't put in order, and whose names therefore begin with other numbers. */
   #unordered: ReadonlyMap<SongId, NumberedDisc> | undefined;
+  #extras: ConnectedExtras | undefined;
 
   constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
     this.#options = options;
@@ -65,7 +69,11 @@ export class LibraryRestore implements RestoreSource {
 
   async list(signal: AbortSignal): Promise<RestoreFile[][]> {
     const { files } = this.#options.plan;
-    return [files.map((file) => ({ ...counted(file), restore: () => this.#restore(file, signal) }))];
+    const backups = (await this.#options.session()).backupDisks.connected.map(({ backup }) => backup);
+    this.#extras = new ConnectedExtras({ backups, songBytes: this.summary.bytes, problems: this.problems, signal });
+
+    const songs = files.map((file) => ({ ...counted(file), restore: () => this.#restore(file, signal) }));
+    return [songs, this.#extras.postponed];
   }
 
   #target(root: string): NamedFolder {
@@ -170,6 +178,8 @@ export class LibraryRestore implements RestoreSource {
     // A restore that uses stored names has reserved no path for a song that turns out to have none.
     const isUnreserved = this.#options.destinationsOf !== undefined && !name;
     const found = task.exists ? task : await target.findEarlier(isUnreserved ? task.others : [], file);
+    if (name) await this.#extras?.putBeside(name, root, target);
+
     // The song appears last, because the next run of an interrupted restore skips the songs that the library has.
     const from = { open, changedMs, whenWritten: putSidecars };
     const place = found ?? (await target.put(name?.path ?? task.path, file, from));

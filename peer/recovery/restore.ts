@@ -10,6 +10,7 @@ import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { StayAwake } from '../../lib/system/stay-awake.ts';
+import type { Backup } from '../../storage/backup-disk/backup.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { cannotWrite } from '../../storage/disks/disk-error.ts';
 import { isReachable } from '../../storage/files/durable.ts';
@@ -46,7 +47,7 @@ type FromDisk = RestoreRequest & { readonly from: string; readonly to: string };
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
-    readonly backupDisks: { readonly connected: readonly { readonly root: string }[] };
+    readonly backupDisks: { readonly connected: readonly { readonly root: string; readonly backup: Backup }[] };
     readonly members: { readonly isOnline: (peer: PeerId) => boolean };
     readonly sharing: Readers;
     readonly storedNames: Pick<StoredNames, 'find'>;

@@ -26,6 +26,7 @@ export const IN_EVERY_RUN: readonly string[] = [
   'test/lab/scenarios/copies.ts',
   'test/lab/scenarios/five-hosts.ts',
   'test/lab/scenarios/full-disk-book.ts',
+  'test/lab/scenarios/full-disk-extras.ts',
   'test/lab/scenarios/full-disk-scan.ts',
   'test/lab/scenarios/hung-share.ts',
   'test/lab/scenarios/lost-disks.ts',

@@ -1,6 +1,6 @@
 // The index of a connected backup, in memory.
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
-import { type IndexedSidecar, type IndexedSong, type IndexEntry, isTagsOnly } from './entry.ts';
+import { type IndexedExtra, type IndexedSidecar, type IndexedSong, type IndexEntry, isTagsOnly } from './entry.ts';
 import type { IndexChange } from './index-file.ts';
 
 /** On FAT and SMB, macOS replaces the characters that Windows forbids with private-use ones from U+F001 on: first the
@@ -16,8 +16,10 @@ export const fromMacSpelling = (path: string): string =>
 /** A key that is equal for paths that name one file on Windows, macOS or a FAT disk. */
 export const foldedPath = (path: string): string => fromMacSpelling(path).normalize('NFC').toLowerCase();
 
-const idsOf = (entry: IndexEntry): Set<string> =>
-  new Set(entry.kind === 'song' ? [entry.song, entry.payload, entry.file] : [entry.content]);
+function idsOf(entry: IndexEntry): Set<string> {
+  if (entry.kind === 'song') return new Set([entry.song, entry.payload, entry.file]);
+  return new Set([entry.kind === 'extra' ? entry.file : entry.content]);
+}
 
 export class BackupIndex {
   onChange: (payload: PayloadId) => void = () => undefined;
@@ -38,6 +40,10 @@ export class BackupIndex {
     return [...this.#entries.values()].filter((entry) => entry.kind === 'sidecar').filter(({ fault }) => !fault);
   }
 
+  get extras(): IndexedExtra[] {
+    return [...this.#entries.values()].filter((entry) => entry.kind === 'extra').filter(({ fault }) => !fault);
+  }
+
   at(path: string): IndexEntry | undefined {
     return this.#byPath.get(foldedPath(path));
   }
@@ -54,6 +60,10 @@ export class BackupIndex {
 
   sidecarsWith(content: string): IndexedSidecar[] {
     return (this.#byId.get(content) ?? []).filter((entry) => entry.kind === 'sidecar');
+  }
+
+  extrasWith(file: FileId): IndexedExtra[] {
+    return (this.#byId.get(file) ?? []).filter((entry) => entry.kind === 'extra');
   }
 
   apply([key, after]: IndexChange): void {

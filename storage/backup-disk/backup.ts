@@ -15,7 +15,7 @@ import { blocksOf, lstat, readFile, rm } from '../gate/fs.ts';
 import { isShortage } from '../open-files.ts';
 import { BackupIndex, foldedPath } from './backup-index.ts';
 import { type IndexedSidecar, type IndexEntry, isTagsOnly } from './entry.ts';
-import { type IndexChange, IndexFile } from './index-file.ts';
+import { type IndexChange, IndexFile, readExtras } from './index-file.ts';
 import { ignoreMissing, OURS } from './layout.ts';
 import { Locator } from './locator.ts';
 import { parseHashes, SongHasher } from './song-hashes.ts';
@@ -25,7 +25,7 @@ export const HASHES = `${OURS}/hashes`;
 const REBUILDING = `${OURS}/rebuilding`;
 
 /** What a file should contain. */
-export type Expected = (StoredLayout & { readonly kind: 'song' }) | Pick<IndexedSidecar, 'kind' | 'content'>;
+export type Expected = (StoredLayout & { readonly kind: 'song' | 'extra' }) | Pick<IndexedSidecar, 'kind' | 'content'>;
 
 export const expectedOf = (entry: IndexEntry): Expected =>
   entry.kind === 'song' && isTagsOnly(entry) ? { ...entry, payloadBytes: 0 } : entry;
@@ -42,16 +42,20 @@ export class Backup {
   /** Throws unless this very disk is there, and this computer may write to it. */
   readonly check: () => Promise<void>;
   readonly #file: IndexFile;
+  readonly #extrasFile: IndexFile;
   #isIndexLost = false;
 
   constructor(root: string, check: () => Promise<void>) {
     this.root = root;
     this.check = check;
     this.#file = new IndexFile(root);
+    this.#extrasFile = new IndexFile(root, 'extras');
   }
 
   async load(): Promise<void> {
-    for (const entry of await this.#file.read()) this.index.apply([entry.key, entry]);
+    const listed = await this.#file.read();
+    for (const entry of [...listed, ...(await readExtras(this.#extrasFile, listed))])
+      this.index.apply([entry.key, entry]);
     this.#isIndexLost = this.#file.isLost || (await this.statOf(REBUILDING)) !== undefined;
   }
 
@@ -82,7 +86,10 @@ export class Backup {
     if (changes.length === 0) return;
     await this.check();
     if (this.#isIndexLost) await appendToFile(join(this.root, REBUILDING), '');
-    await this.#file.append(changes);
+
+    const isOfExtra = ([key, entry]: IndexChange): boolean => (entry ?? this.index.entries.get(key))?.kind === 'extra';
+    await this.#file.append(changes.filter((change) => !isOfExtra(change)));
+    await this.#extrasFile.append(changes.filter(isOfExtra));
     for (const change of changes) this.index.apply(change);
   }
 
@@ -92,12 +99,14 @@ export class Backup {
 
   async compact(): Promise<void> {
     await this.check();
-    await this.#file.compact(this.index.entries);
+    const entries = [...this.index.entries];
+    await this.#file.compact(new Map(entries.filter(([, { kind }]) => kind !== 'extra')));
+    await this.#extrasFile.compact(new Map(entries.filter(([, { kind }]) => kind === 'extra')));
   }
 
   /** Reads a whole file. @returns a song's hashes, or undefined if it has other contents @throws DiskAway */
   async hash(path: string, expected: Expected, pace?: Pace): Promise<Buffer | undefined> {
-    if (expected.kind === 'song') {
+    if (expected.kind !== 'sidecar') {
       const hashes = await this.hashAs(path, expected, pace);
       return hashes && parseHashes(hashes, expected) ? hashes : undefined;
     }

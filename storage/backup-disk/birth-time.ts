@@ -1,5 +1,6 @@
 // The creation times of files, which tell a backup from a copy of it.
 import { dirname } from 'node:path';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { Millis } from '../../lib/time.ts';
 import { lstat } from '../gate/fs.ts';
 
@@ -16,7 +17,7 @@ export function wereCreatedApart(oneMs: number, otherMs: number): boolean {
 
 /** @returns 0 if the system doesn't record it */
 export async function birthTimeOf(path: string): Promise<number> {
-  const { birthtimeMs, ctimeMs } = await lstat(path);
+  const { birthtimeMs, ctimeMs } = await lstat(pathOnDisk(path));
   // Before Linux 4.11, Node reports the time of the last change instead. The two are also equal for a file that was
   // just copied, but then not for all the folders above it.
   const isReal = birthtimeMs !== ctimeMs || (path !== dirname(path) && (await birthTimeOf(dirname(path))) > 0);

@@ -3,6 +3,7 @@ import { isId, type SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type FileName, parseFileNames } from '../cache/file-name.ts';
 import type { StoredLayout } from '../cache/stored-copies.ts';
+import { type ExtraFields, isValidExtra } from './extra-entry.ts';
 import { DELETED, MUSIC, OLD_TAGS } from './layout.ts';
 
 /** `held`: deleted together with most other songs, so it stays and still restores until a person confirms.
@@ -54,7 +55,9 @@ export interface IndexedSidecar extends IndexedFile {
   readonly content: string;
 }
 
-export type IndexEntry = IndexedSong | IndexedSidecar;
+export type IndexedExtra = IndexedFile & ExtraFields;
+
+export type IndexEntry = IndexedSong | IndexedSidecar | IndexedExtra;
 
 /** Whether a file holds only what came before and after the audio. Another entry with its payload has the rest. */
 export const isTagsOnly = ({ path }: IndexedFile): boolean => path.startsWith(`${OLD_TAGS}/`);
@@ -81,6 +84,8 @@ export function parseEntry(value: unknown): IndexEntry | undefined {
     (entry.fault === undefined || FAULTS.includes(entry.fault));
   if (!isValid) return undefined;
   if (entry.kind === 'sidecar') return isId(entry.content) ? entry : undefined;
+  if (entry.kind === 'extra') return isValidExtra(entry) ? entry : undefined;
+
   const isSong =
     entry.kind === 'song' &&
     [entry.song, entry.file, entry.payload].every(isId) &&

@@ -9,10 +9,9 @@ import { BACKUP_INDEX_BYTES_MAX } from '../../lib/limits.ts';
 import { ignoreUnlessAway, readFromDisk } from '../disks/away.ts';
 import { appendToFile, saveFile, syncFolder } from '../files/durable.ts';
 import { blocksOf, lstat } from '../gate/fs.ts';
-import { type IndexEntry, parseEntry } from './entry.ts';
+import { type IndexedExtra, type IndexEntry, parseEntry } from './entry.ts';
 import { FILE_MODE, OURS } from './layout.ts';
 
-const COPIES = [`${OURS}/index-1.txt`, `${OURS}/index-2.txt`];
 const HEAD = /^([0-9a-f]{8}) (\d{1,15}) (\w{1,32}) /;
 const HEAD_BYTES_MAX = 64;
 const CHECKSUM_BYTES = 9;
@@ -22,6 +21,12 @@ const BLANKS = Buffer.from(' \t\r');
  *  that many bytes of a long one. */
 const LINE_COST_BYTES = 128;
 const LINES_PER_WRITE = 512;
+
+/** `index` lists the songs and their sidecars. */
+type IndexName = 'index' | 'extras';
+
+const copiesOf = (root: string, name: IndexName): string[] =>
+  [1, 2].map((copy) => join(root, OURS, `${name}-${copy}.txt`));
 
 export type IndexChange = readonly [key: string, entry: IndexEntry | null];
 
@@ -59,7 +64,7 @@ async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<
 
 /** A text that changes whenever the index does. */
 export async function indexStamp(root: string): Promise<string> {
-  const copies = await Promise.all(COPIES.map((path) => lstat(join(root, path)).catch(ignoreUnlessAway)));
+  const copies = await Promise.all(copiesOf(root, 'index').map((path) => lstat(path).catch(ignoreUnlessAway)));
   return copies.map((stats) => `${stats?.size} ${stats?.mtimeMs}`).join();
 }
 
@@ -79,8 +84,8 @@ export class IndexFile {
   #lines = 0;
   #isDamaged = false;
 
-  constructor(root: string) {
-    this.#paths = COPIES.map((copy) => join(root, copy));
+  constructor(root: string, name: IndexName = 'index') {
+    this.#paths = copiesOf(root, name);
   }
 
   /** Empty if the backup has no index. @throws DiskAway */
@@ -113,6 +118,8 @@ export class IndexFile {
 
   /** Resolves when both copies have the changes on the disk. */
   async append(changes: readonly IndexChange[]): Promise<void> {
+    if (changes.length === 0) return;
+
     // The leading line break ends any half-written line that a power cut has left.
     const text = `\n${this.#textOf(changes)}`;
     for (const path of this.#paths) {
@@ -139,4 +146,12 @@ export class IndexFile {
     const lines = changes.map(([key, entry]) => `${number ?? ++this.#lastNumber} ${key} ${JSON.stringify(entry)}`);
     return lines.map((line) => `${crc32(line).toString(16).padStart(8, '0')} ${line}\n`).join('');
   }
+}
+
+/** Reads the index of the extras. Release 0.10 doesn't know it, and may have listed one of its files as a cover.
+ *  @param listed the entries of the main index, which win @throws DiskAway */
+export async function readExtras(file: IndexFile, listed: readonly IndexEntry[]): Promise<IndexedExtra[]> {
+  const extras = (await file.read()).filter((entry) => entry.kind === 'extra');
+  const taken = new Set(extras.length > 0 ? listed.map(({ path }) => path) : []);
+  return extras.filter(({ path }) => !taken.has(path));
 }

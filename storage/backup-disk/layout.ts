@@ -34,7 +34,7 @@ export const FOLDER_MODE = 0o777;
 
 const NOTE = `This is a backup made by spotify-peer. It is not encrypted.
 
-Music holds your songs as ordinary files. Play them, or copy them anywhere.
+Music holds your songs and their booklets as ordinary files. Play them, or copy them anywhere.
 Deleted holds songs that were deleted or replaced, by date.
 
 To check every file while you restore it, install spotify-peer, connect this disk,

@@ -37,6 +37,8 @@ export class SongHasher {
   constructor(layout: StoredLayout) {
     this.#layout = layout;
     this.#leftBytes = layout.prefixBytes;
+    // An empty file has no piece that would end its empty prefix.
+    this.update(new Uint8Array());
   }
 
   update(piece: Uint8Array): void {

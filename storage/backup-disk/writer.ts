@@ -88,7 +88,8 @@ export class BackupWriter {
     await backup.check();
 
     let hashesAt = (await backup.statOf(HASHES))?.size ?? 0;
-    await appendToFile(join(backup.root, HASHES), Buffer.concat(files.map(({ hashes }) => hashes)));
+    const songs = files.filter(({ entry }) => entry.kind === 'song');
+    await appendToFile(join(backup.root, HASHES), Buffer.concat(songs.map(({ hashes }) => hashes)));
 
     await noteRenames(
       backup,
@@ -100,7 +101,7 @@ export class BackupWriter {
       const elsewhere = isPlaced ? undefined : { path: otherPathOf(entry, entry.path), wantedPath: undefined };
       if (temporary && elsewhere) await this.#rename(temporary, elsewhere.path, []);
       placed.push({ ...entry, ...elsewhere, ...(entry.kind === 'song' && { hashesAt }) });
-      hashesAt += hashes.byteLength;
+      if (entry.kind === 'song') hashesAt += hashes.byteLength;
     }
 
     // On FAT, a temporary name that outlived a power cut would share its data with the real one.
@@ -229,10 +230,10 @@ export class BackupWriter {
     }
   }
 
-  /** Writes and syncs a new file, and checks a song's contents on the way. @returns its hashes; empty for a sidecar */
+  /** Writes and syncs a new file, and checks a song or extra on the way. @returns its hashes; empty for a sidecar */
   async #write(path: string, entry: IndexEntry, pieces: Pieces): Promise<Buffer> {
     const expected = expectedOf(entry);
-    const hasher = expected.kind === 'song' ? new SongHasher(expected) : undefined;
+    const hasher = expected.kind === 'sidecar' ? undefined : new SongHasher(expected);
     await using file = await open(this.#backup.pathOf(path), 'wx');
     for await (const piece of pieces) {
       const writing = file.appendFile(piece);

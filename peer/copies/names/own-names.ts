@@ -23,7 +23,7 @@ function below(root: string, path: string | undefined): string | undefined {
 
 /** The name that tells a music folder from this computer's others, numbered if several have it. A single folder needs
  *  none, unless its name is what makes its files books or podcasts. */
-function folderNameOf(root: string, roots: readonly string[]): string {
+export function folderNameOf(root: string, roots: readonly string[]): string {
   if (roots.length === 1 || !roots.includes(root)) return isShelf(basename(root)) ? basename(root) : '';
   const nameOf = (path: string): string => basename(path).replace(/^\./, '_') || 'Music';
   const position = roots.filter((other) => nameOf(other) === nameOf(root)).indexOf(root);

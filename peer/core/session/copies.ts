@@ -1,6 +1,7 @@
 // Opens the parts that protect songs against loss: spare copies, the trash, and the checks and warnings around them.
 import type { PayloadId } from '../../../lib/ids.ts';
 import { BackupDisks } from '../../backup-disks/backup-disks.ts';
+import { SavedExtras } from '../../backup-disks/extras/saved-extras.ts';
 import { contentsOf } from '../../copies/fetching/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
@@ -31,6 +32,7 @@ export interface CopyParts {
   readonly places: Places;
   readonly rollCall: RollCall;
   readonly backupDisks: BackupDisks;
+  readonly savedExtras: SavedExtras;
   readonly copiesApi: CopiesApi;
   readonly cachedCopies: CachedCopies;
   readonly trash: Trash;
@@ -96,6 +98,7 @@ export function openCopies(context: Context): CopyParts {
 
   const backupDisks: BackupDisks = openBackupDisks(context, { copies, places, storedNames, trash });
   backupDisks.on('progress', () => outdatedCopies.resume());
+  const savedExtras = new SavedExtras({ ...context, disks: backupDisks, onChange: () => emit('scan') });
 
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
   neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies, copies }));
@@ -120,6 +123,7 @@ export function openCopies(context: Context): CopyParts {
     places,
     rollCall,
     backupDisks,
+    savedExtras,
     copiesApi,
     cachedCopies,
     trash,

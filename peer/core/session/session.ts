@@ -215,6 +215,7 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   session.storedNames.start();
   session.copies.start();
   session.backupDisks.start();
+  session.savedExtras.start();
   session.suggestions.start();
   session.loudness.start();
   void session.announceVerification();

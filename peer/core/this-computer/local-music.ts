@@ -22,7 +22,8 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import type { PlaylistPaths } from '../../../storage/scanner/folders/playlist-paths.ts';
 import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
-import { type LostPlace, Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
+import { isWindowsOrMac, type LostPlace, Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
+import { OwnExtras } from '../../backup-disks/extras/own-extras.ts';
 import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
@@ -81,6 +82,7 @@ export class OwnMusic implements MachineMusic {
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
+  readonly extras: OwnExtras;
   /** Remembers that a damaged file was found, until this computer's other files have been checked. */
   readonly suspicion: Suspicion;
   readonly caches: NetworkCacheOptions;
@@ -158,6 +160,13 @@ export class OwnMusic implements MachineMusic {
       onError: (error) => this.#logReadError(error),
     });
 
+    this.extras = new OwnExtras({
+      scanner: this.#scanner,
+      files: this.files,
+      isScanBusy: this.isScanBusy,
+      skipsPlaceholders: isWindowsOrMac() && !options.cloudFiles,
+    });
+
     this.suspicion = new Suspicion(database, this.files);
     this.originals = new Originals(this.files, this.#scanner);
     this.originals.onChange(() => onChange('scan'));
@@ -223,10 +232,14 @@ export class OwnMusic implements MachineMusic {
         latest()?.unreadable.scanned([]);
         onChange('scan');
       },
-      onOtherFiles: () => onChange('scan'),
+      onOtherFiles: () => {
+        this.extras.changed();
+        onChange('scan');
+      },
       onProgress: (progress) => {
         this.#scanEndedAt = progress.scanning ? Infinity : Math.min(this.#scanEndedAt, clock.now());
         this.#announcer.setScanning(progress.scanning);
+        if (!progress.scanning) this.extras.changed();
         this.#announceScanState();
         log('scan', { ...progress });
         onChange('scan');
@@ -272,6 +285,7 @@ export class OwnMusic implements MachineMusic {
   }
 
   #emitLook(folders: ReadonlySet<string> | undefined): void {
+    this.extras.looked(folders);
     for (const listener of this.#lookListeners) listener(folders);
   }
 
@@ -340,10 +354,6 @@ export class OwnMusic implements MachineMusic {
   /** Every folder that can't be read, whether or not its songs are known. It is only for reports. */
   get folderWarnings(): readonly Problem[] {
     return this.#scanner.unreadableFolders;
-  }
-
-  get otherFiles(): readonly string[] {
-    return this.#scanner.otherFiles;
   }
 
   /** Looks for changes in the music folders now. */
@@ -492,6 +502,7 @@ export class OwnMusic implements MachineMusic {
     }
 
     this.#firstScan.resolve();
+    this.extras.changed();
     this.#announceScanState();
     onChange('catalog');
     onChange('scan');

@@ -1,7 +1,8 @@
 // Lists what a backup of ordinary files can restore, by comparing its index with its folders.
 //
 // 1. `songs` offers the songs in the index, each with its name, its sidecars and the copies to try, the best first.
-// 2. `unlisted` offers the files that the index doesn't mention, which are all of them if the index is lost.
+// 2. `extras` offers the booklets and other extras, which have an index of their own.
+// 3. `unlisted` offers the files that the index doesn't mention, which are all of them if the index is lost.
 //
 // The *versions* of a song are the entries with its audio. Its *twins* also have its tags, and so are the same file.
 //
@@ -18,7 +19,7 @@ import {
   isInMusic,
   isTagsOnly,
 } from '../../../storage/backup-disk/entry.ts';
-import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
+import { IndexFile, readExtras } from '../../../storage/backup-disk/index-file.ts';
 import { DELETED, MUSIC } from '../../../storage/backup-disk/layout.ts';
 import { isPath } from '../../../storage/cache/file-name.ts';
 import { ignoreUnlessAway } from '../../../storage/disks/away.ts';
@@ -28,6 +29,7 @@ import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
 import { rewrittenCopies, unverifiedCopy, verifiedCopies, verifiedSidecarCopies } from './backup-copies.ts';
 import { BackupPaths, SIDECAR, TOP_FOLDER } from './backup-paths.ts';
 import type { DiskFile, DiskSidecar, FindCopy } from './disk-file.ts';
+import { extraFiles } from './extras.ts';
 
 /** Undefined if a file wasn't nested. Empty if the backup's Music folder was itself shared, which added no prefix. */
 type NestingStep = string | undefined;
@@ -98,22 +100,23 @@ export class BackupContents {
   readonly #paths: BackupPaths;
   readonly #nesting: Nesting;
   readonly #byKey: ReadonlyMap<string, IndexEntry>;
-  /** Songs by their audio, and sidecars by their contents. */
+  /** Songs by their audio, and other files by their contents. */
   readonly #byContent: ReadonlyMap<string, IndexEntry[]>;
 
   private constructor(paths: BackupPaths, entries: readonly IndexEntry[], nesting: Nesting) {
     this.#paths = paths;
     this.#nesting = nesting;
     this.#byKey = new Map(entries.map((entry) => [entry.key, entry]));
-    this.#byContent = groupBy(entries, (entry) => (entry.kind === 'song' ? entry.payload : entry.content));
+    this.#byContent = groupBy(entries, (entry) => (entry.kind === 'sidecar' ? entry.content : entry.payload));
   }
 
   /** @throws DiskAway */
   static async of(root: string): Promise<BackupContents> {
     const paths = await BackupPaths.of(root);
     const entries = await new IndexFile(root).read();
+    const extras = await readExtras(new IndexFile(root, 'extras'), entries);
     const nesting = await Nesting.on(root);
-    return new BackupContents(paths, entries, nesting);
+    return new BackupContents(paths, [...entries, ...extras], nesting);
   }
 
   /** The versions of a song, in any state. */
@@ -130,6 +133,11 @@ export class BackupContents {
       if (!isSuperseded(entry, twins)) candidates.push(this.#candidateOf(entry, twins, sparesOf));
     }
     return withoutDuplicates(candidates);
+  }
+
+  extras(): DiskFile[] {
+    const extras = [...this.#byKey.values()].filter((entry) => entry.kind === 'extra');
+    return extraFiles(extras, this.#paths);
   }
 
   /** The files that the index doesn't list. Nothing can verify them, but they may be all that is left of a song. */

@@ -2,6 +2,7 @@
 import { codeOf } from '../../../lib/errors.ts';
 import type { FileId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
+import type { ExtraOrigin } from '../../../storage/backup-disk/extra-entry.ts';
 import { type StoredLayout, unavailable } from '../../../storage/files/read-verified.ts';
 import type { FolderMember } from '../album-folders.ts';
 import type { SidecarFacts } from '../sidecars.ts';
@@ -39,6 +40,8 @@ export interface DiskFile extends DiskSidecar, FolderMember {
   readonly isInPlace?: boolean;
   /** Its full path on the disk, if the index doesn't list it. */
   readonly unlistedAt?: string;
+  /** Only an extra has these. */
+  readonly origins?: readonly ExtraOrigin[];
   readonly sidecars?: () => DiskSidecar[];
   /** A folder of copies describes its sidecars, instead of listing them. */
   readonly companions?: {

@@ -8,11 +8,12 @@ import { expandHome } from '../../../lib/system/home-path.ts';
 import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
 import { DiskAway } from '../../../storage/disks/away.ts';
 import { isReachable } from '../../../storage/files/durable.ts';
-import { realpath } from '../../../storage/gate/fs.ts';
+import { realpath, statfs } from '../../../storage/gate/fs.ts';
 import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import { withPaths } from '../destinations.ts';
 import { payloadIn } from './backup-copies.ts';
 import { type DiskFile, type DiskSidecar, fromAny } from './disk-file.ts';
+import { extrasToRestore, type PlacedExtra } from './extras.ts';
 import { countDeleted, filesOf, pathsFor, withoutRepeatedShelf } from './house-files.ts';
 import { chooseHouse, type DiskHouse } from './houses.ts';
 import type { Need } from '../need.ts';
@@ -106,8 +107,11 @@ export async function previewDiskRestore(request: DiskRequest, need: Need = need
   const house = await withTypedFolders([request.from, request.to], () => findAndCheckHouse(request));
   return withTypedFolders([request.from, ...house.folders], async () => {
     const all = await filesOf(house);
-    const missing = all.filter((file) => (request.withDeleted || !file.isDeleted) && need(file) === 'missing');
-    return withoutUnneededByAudio(missing, need);
+    const { withDeleted = false } = request;
+    const missing = all.filter((file) => !file.origins && (withDeleted || !file.isDeleted) && need(file) === 'missing');
+    const extras = extrasToRestore(all, { withDeleted, need, pathOf: ({ name }) => name });
+    const missingExtras = extras.flatMap(({ file, presentSong }) => (presentSong ? [] : file));
+    return withoutUnneededByAudio([...missing, ...missingExtras], need);
   });
 }
 
@@ -168,9 +172,10 @@ export class DiskRestore implements RestoreSource {
     const pathOf = pathsFor(all, (await ignoresCase(root)) ? foldedPath : undefined);
     if (!withDeleted) this.skippedDeleted = countDeleted(all);
 
-    const kept = all.filter(({ isDeleted }) => !isDeleted);
-    const deleted = all.filter(({ isDeleted }) => isDeleted && withDeleted);
-    this.#earlier = earlierVersions(all);
+    const files = all.filter(({ origins }) => !origins);
+    const kept = files.filter(({ isDeleted }) => !isDeleted);
+    const deleted = files.filter(({ isDeleted }) => isDeleted && withDeleted);
+    this.#earlier = earlierVersions(files);
     // A deleted file never displaces one that the disk still keeps, even if it is the later version.
     this.#numbered = new Set([...earlierVersions(kept), ...deleted.filter((file) => this.#earlier.has(file))]);
 
@@ -189,7 +194,32 @@ export class DiskRestore implements RestoreSource {
             isSong: false,
             restore: () => this.#restoreOnlySidecars(file, pathOf(file), signal),
           };
-    return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
+    const songs = [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((group) => group.map(toRestore));
+
+    const extras = extrasToRestore(all, { withDeleted, need: this.#need, pathOf });
+    const toRestoreExtra = (extra: PlacedExtra): RestoreFile => ({
+      song: extra.file.song,
+      bytes: extra.presentSong ? 0 : extra.file.bytes,
+      isSong: false,
+      restore: () => this.#restoreExtra(extra, signal),
+    });
+    const inGroups = (isDeleted: boolean): RestoreFile[] =>
+      extras.filter(({ file }) => file.isDeleted === isDeleted).map(toRestoreExtra);
+
+    // The app offers the rest of an interrupted restore for as long as songs are missing, so the extras come before
+    // them, unless space is short.
+    const current = inGroups(false);
+    const { bavail, bsize } = await statfs(root);
+    const fits = totalsOf([...current, ...songs.flat()]).bytes < bavail * bsize;
+    return [...(fits ? [current, ...songs] : [...songs, current]), inGroups(true)];
+  }
+
+  /** An album that the library has only gets its extras if it is in the target, and keeps the ones that it has. */
+  async #restoreExtra({ file, path, presentSong }: PlacedExtra, signal: AbortSignal): Promise<FileResult> {
+    const isWanted =
+      !presentSong ||
+      ((await this.#target.find(presentSong.path, presentSong.bytes)) && (await this.#target.isFree(path)));
+    return isWanted ? this.#restore(file, path, signal) : 'skipped';
   }
 
   async #files(signal: AbortSignal): Promise<DiskFile[]> {

@@ -110,12 +110,12 @@ export async function filesOf(house: DiskHouse, signal?: AbortSignal): Promise<D
     if (!isCached) unlisted.push(file);
   }
 
-  return [indexed, cached, unlisted].flatMap(inOrder);
+  return [indexed, cached, backup?.extras() ?? [], unlisted].flatMap(inOrder);
 }
 
 /** Keeps the books of a music folder called Audiobooks from going into Audiobooks/Audiobooks. */
 export function withoutRepeatedShelf(file: DiskFile, root: string): DiskFile {
-  const shelf = file.names[0]?.folder ?? '';
+  const shelf = (file.names[0] ?? file.origins?.[0])?.folder ?? '';
   if (!areLikeShelves(shelf, basename(root))) return file;
 
   const below = (path: string): string => (path.startsWith(`${shelf}/`) ? path.slice(shelf.length + 1) : path);

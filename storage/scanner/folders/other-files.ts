@@ -1,4 +1,4 @@
-// The files in the music folders that are neither songs nor their sidecars, and so are in no backup.
+// The files in the music folders that are neither songs nor their sidecars.
 import { join } from 'node:path';
 import type { FileIndex } from './file-index.ts';
 

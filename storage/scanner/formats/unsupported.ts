@@ -91,6 +91,10 @@ const BY_EXTENSION: ReadonlyMap<string, Unsupported> = new Map(
 export const unsupportedFormatOf = (path: string): Unsupported | undefined =>
   BY_EXTENSION.get(extname(path).toLowerCase());
 
+/** Whether a protected purchase may have this name. Some have the extension of an ordinary MP4 or WMA file. */
+export const isPurchaseName = (path: string): boolean =>
+  unsupportedFormatOf(path)?.reason === PROTECTED || /\.(?:m4[ab]|wma)$/i.test(path);
+
 /** @throws PeerError NOT_AUDIO if the file is copy-protected, or in one of the formats above */
 export function refuseUnsupported(path: string, source: ByteSource): void {
   const container = containerAt(source.read(leadingTags(source).end, 32));

@@ -61,7 +61,7 @@ t.test("another computer's cover is backed up and restored, although its song ha
 });
 
 t.test('the files that the disk lacks are counted and listed, apart from litter and ignored files', async (t) => {
-  const others = ['Kites/Scans/back.jpg', 'Kites/booklet.pdf', 'Kites/bought.m4p', 'Kites/notes.txt', 'gym.m3u'];
+  const others = ['Kites/Videos/live.mkv', 'Kites/show.mov', 'Reeds/notes.txt', 'bought.m4p', 'gym.m3u'];
   const uncounted = ['Kites/Thumbs.db', 'desktop.ini', '.DS_Store', '@eaDir/a.jpg', 'work/tax.pdf', 'Kites/a.tmp'];
   const { laptop, disk } = await laptopWithDisk(t, {
     ...MUSIC,
@@ -74,10 +74,9 @@ t.test('the files that the disk lacks are counted and listed, apart from litter 
   for (const command of ['status', 'storage'])
     t.match((await laptop.run(command)).stdout, /5 other files in this computer's music folders aren't backed up/);
 
-  await rm(at('Kites/Scans'), { recursive: true });
-  await rm(at('Kites/bought.m4p'));
-  await rename(at('Kites/notes.txt'), at('Kites/3.txt'));
-  await rm(at('Reeds/Marsh/1.flac'));
+  await rm(at('Kites/Videos'), { recursive: true });
+  await rm(at('bought.m4p'));
+  await rename(at('Reeds/notes.txt'), at('Kites/3.txt'));
   await caughtUp(laptop);
-  t.strictSame(await laptop.api.get('files/other'), ['Kites/booklet.pdf', 'Reeds/Marsh/1.lrc', 'gym.m3u'].map(at));
+  t.strictSame(await laptop.api.get('files/other'), ['Kites/show.mov', 'gym.m3u'].map(at));
 });

@@ -6,6 +6,8 @@ export const backupDisks = {
   title: 'Backup disks',
   about: 'A USB disk can keep a backup of every song in your house.',
   addOn: (computer: string): string => `Add a backup disk on ${computer}`,
+  extrasWithout: (computers: readonly string[]): string =>
+    `Booklets and other extras on ${computers.join(', ')} have no backup. Connect a backup disk with enough space there.`,
   add: 'Add backup disk',
   choose: (computer: string): string =>
     `Choose a disk on ${computer}. The files that are already on it are left alone.`,

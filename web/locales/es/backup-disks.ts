@@ -6,6 +6,8 @@ export const backupDisks: Texts['backupDisks'] = {
   title: 'Discos de respaldo',
   about: 'Un disco USB puede guardar un respaldo de todas las canciones de tu casa.',
   addOn: (computer) => `Añadir un disco de respaldo en ${computer}`,
+  extrasWithout: (computers) =>
+    `Los libretos y otros extras de ${computers.join(', ')} no tienen respaldo. Conecta allí un disco de respaldo con espacio suficiente.`,
   add: 'Añadir disco de respaldo',
   choose: (computer) => `Elige un disco de ${computer}. Los archivos que ya contiene no se modifican.`,
   noDrives: (computer) => `Conecta un disco a ${computer} y aparecerá aquí.`,

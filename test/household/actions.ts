@@ -19,6 +19,7 @@ import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { VANISHING_FILE_ACTIONS } from './actions/vanishing-files.ts';
 import { VISITOR_ACTIONS } from './actions/visitors.ts';
 import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
+import { EXTRA_ACTIONS } from './backups/actions/extras.ts';
 import { OFFER_ACTIONS } from './backups/actions/offers.ts';
 import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
 import { RESTORE_ACTIONS } from './backups/actions/restores.ts';
@@ -153,6 +154,7 @@ export const ACTIONS: Actions = {
   ...FAILING_DISK_ACTIONS,
   ...OUTAGE_ACTIONS,
   ...REST_ACTIONS,
+  ...EXTRA_ACTIONS,
   ...OFFER_ACTIONS,
   ...SHARING_ACTIONS,
   ...SLOW_WRITE_ACTIONS,

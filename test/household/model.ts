@@ -1,6 +1,6 @@
 // The household as its people understand it: their songs, computers, playlists and likes, and what they did to them.
 // It imports nothing from the product, so that it can't share the product's mistakes.
-import type { BackupDisk, Revision, UserData } from './backups/model.ts';
+import type { BackupDisk, Extra, Revision, UserData } from './backups/model.ts';
 import type { Deletion, SongDeletion } from './deletion.ts';
 import { type Household, People } from './people/model.ts';
 
@@ -95,6 +95,7 @@ export class Model {
   readonly computers = new Map<string, Computer>();
   readonly networks: Network[] = [];
   readonly backupDisks: BackupDisk[] = [];
+  readonly extras: Extra[] = [];
   /** The uploads by album. */
   readonly uploads = new Map<string, Upload>();
   /** The holdings after the latest step, without those that the current step has destroyed. */

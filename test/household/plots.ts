@@ -60,6 +60,7 @@ const DEAD_DISK: Scene = [
   ['addAlbum', 'deleteSong', 'emptyTrash', 'restart', 'runShortOfSpace'],
   'interruptRestore',
 ];
+const EXTRAS: Scene = ['addExtras', 'changeExtra', 'changeExtra'];
 const VISITOR: Scene = ['deleteSong', 'emptyTrashAsVisitor'];
 
 /** Seeds take these in turn. */
@@ -168,7 +169,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 16,
     hurryChance: 0.2,
-    scenes: [SLOW_WRITE, SHARED_BACKUP, ['followRestoreOffer'], ['recoverDatabase']],
+    scenes: [SLOW_WRITE, SHARED_BACKUP, ['followRestoreOffer'], ['recoverDatabase'], EXTRAS, EXTRAS],
     // A house can be rebuilt twice, so these only make up for what hasn't happened yet.
     ending: [
       'rebuildWithData',
@@ -194,8 +195,8 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     actions: LOSS_ACTIONS,
     beginnings: [
       ['addComputer', ...ALBUMS, 'addComputer', 'waitForSpares'],
-      ['addComputer', ...ALBUMS, 'addBackupDisk', 'waitForSpares'],
-      ['addComputer', ...ALBUMS, 'addComputer', 'addBackupDisk', 'waitForSpares'],
+      ['addComputer', ...ALBUMS, 'addBackupDisk', 'waitForSpares', 'addExtras'],
+      ['addComputer', ...ALBUMS, 'addComputer', 'addBackupDisk', 'waitForSpares', 'addExtras'],
       ['addComputer', ...ALBUMS, 'addComputer', 'addComputer', 'addAlbum', 'waitForSpares'],
     ],
     randomSteps: 6,

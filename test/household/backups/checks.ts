@@ -1,6 +1,7 @@
 // Applies the rule for backup disks after a step, and records what the computers report to be on them.
 import type { World } from '../action.ts';
 import { type Breach, BreachError, type View } from '../rules.ts';
+import { lostExtras } from './extras.ts';
 import { type BackupDisk, type DiskReport, historyOf, reportData, summaryOf } from './model.ts';
 import { lostFromDisk, noticeDeletions, takeReport, unheldSongs, wrongPause } from './rules.ts';
 
@@ -67,7 +68,7 @@ export async function checkBackups(world: World, views: ReadonlyMap<string, View
     const library = view?.songs.map(({ id }) => model.titleOf(id)) ?? [];
     const contents = house.contentsOf(disk);
     if (view && !disk.sharing) noticeDeletions(model, disk, contents, library);
-    const [loss] = lostFromDisk(model, disk, contents);
+    const [loss] = [...lostFromDisk(model, disk, contents), ...lostExtras(model, disk, contents)];
     if (loss) throw new BreachError(loss);
     breaches.push(...unheldSongs(disk, contents));
     const report = view?.backupDisks.find(({ id }) => id === disk.id);

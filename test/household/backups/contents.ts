@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { type Disks, filesBelow, read } from '../disks.ts';
 import type { Model } from '../model.ts';
+import { extrasIn } from './extras.ts';
 import { type BackupFile, type Contents, summaryOf } from './model.ts';
 
 export const BACKUP = 'spotify-peer backup';
@@ -62,6 +63,7 @@ export function contentsOf(folder: string, disks: Disks, model: Model): Contents
       const backup = name.endsWith('.jsonl.gz') && read(join(folder, name));
       if (backup) data.set(join(folder, name), summaryIn(backup, model));
     }
-    return { files: songsIn(folder, disks), data, stamps };
+    const extras = { inMusic: extrasIn(join(folder, MUSIC)), inDeleted: extrasIn(join(folder, DELETED)) };
+    return { files: songsIn(folder, disks), extras, data, stamps };
   });
 }

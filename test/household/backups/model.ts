@@ -9,9 +9,24 @@ export interface BackupFile {
   readonly path: string;
 }
 
+/** One version of a booklet in an album's folder. */
+export interface Extra {
+  /** Its contents, which no other file has. */
+  readonly text: string;
+  readonly computer: string;
+  readonly album: string;
+  name: string;
+  /** Whether a person has edited or deleted it. */
+  isWithdrawn: boolean;
+  /** Whether a song of its album has ever been deleted. */
+  mayFollowSongs: boolean;
+}
+
 /** What a person finds on a disk without our program. */
 export interface Contents {
   readonly files: readonly BackupFile[];
+  /** The texts of the extras. */
+  readonly extras: Readonly<Record<'inDeleted' | 'inMusic', readonly string[]>>;
   /** The summary of each backup of user data, by its path. */
   readonly data: ReadonlyMap<string, string>;
   /** The size and time of every file, by its path on the disk. */
@@ -69,7 +84,11 @@ export interface BackupDisk {
   hadConsent: boolean;
   /** Undefined while it has plenty of space. */
   limitBytes: number | undefined;
+  /** Whether it has ever been short of space. */
+  wasFull: boolean;
   readonly reportedSongs: Map<string, ReportedSong>;
+  /** The extras that have been in its Music folder. */
+  readonly seenExtras: Set<Extra>;
   /** The user data that was reported as saved, the earliest house's first. None of these includes another. */
   reportedData: readonly Revision[];
   /** The stamps of the files that people have put there. */
@@ -89,7 +108,9 @@ export const newDisk = (given: Pick<BackupDisk, 'name' | 'place' | 'computer'>):
   withData: false,
   hadConsent: false,
   limitBytes: undefined,
+  wasFull: false,
   reportedSongs: new Map(),
+  seenExtras: new Set(),
   reportedData: [],
   foreignFiles: new Map(),
   sharing: undefined,

@@ -1,5 +1,6 @@
 // The household simulation's rule for backup disks: what has to stay on one, and what lets it go.
 import t from 'tap';
+import { lostExtras } from '../../household/backups/extras.ts';
 import { type BackupDisk, type Contents, newDisk, reportData, type Revision } from '../../household/backups/model.ts';
 import {
   lostFromDisk,
@@ -15,6 +16,7 @@ const COMPLETE = { id: 'red', state: 'complete', songs: 3, withData: false };
 
 const contents = (music: readonly string[], deleted: readonly string[] = []): Contents => ({
   files: [...music, ...deleted].map((song) => ({ song, isIntact: true, isInMusic: music.includes(song), path: '' })),
+  extras: { inMusic: [], inDeleted: [] },
   data: new Map(),
   stamps: new Map(),
 });
@@ -110,4 +112,20 @@ t.test("other people's files stay as they are, and so does all of a forgotten di
   t.strictSame([breaches({}), breaches({ video: '2' }), breaches({ video: '1', index: '1' })], [1, 1, 0]);
   disk.leftAs = disk.foreignFiles;
   t.strictSame([breaches({ video: '1' }), breaches({ video: '1', index: '1' })], [0, 1]);
+});
+
+t.test('an extra only moves to Deleted if a person has changed it, and stays there', async (t) => {
+  const { model, disk } = household();
+  const place = { computer: 'attic', album: 'Weather', name: 'booklet.pdf' };
+  const extra = { ...place, text: 'Booklet', isWithdrawn: false, mayFollowSongs: false };
+  model.extras.push(extra);
+  const breaches = (inMusic: string[], inDeleted: string[]): number =>
+    lostExtras(model, disk, { extras: { inMusic, inDeleted } }).length;
+
+  t.strictSame(
+    [breaches([], []), breaches(['Booklet'], []), breaches([], ['Booklet']), breaches([], [])],
+    [0, 0, 1, 1],
+  );
+  extra.isWithdrawn = true;
+  t.strictSame([breaches([], ['Booklet']), breaches([], [])], [0, 1]);
 });

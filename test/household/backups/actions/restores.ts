@@ -8,6 +8,7 @@ import { finished } from '../../actions/recovery.ts';
 import { checkAfterStep, protectedCount } from '../../checks.ts';
 import { NETWORKS } from '../../house.ts';
 import { BreachError } from '../../rules.ts';
+import { extrasIn, owedExtras } from '../extras.ts';
 import { type BackupDisk, historyOf, type Revision } from '../model.ts';
 import { divergedData, mayGo, mustBeInMusic, restorableData } from '../rules.ts';
 import { caughtUp } from './catching-up.ts';
@@ -35,7 +36,9 @@ async function restoreSongs(
   const expected = kept.flatMap(([song, one]) =>
     (withDeleted && !one.deletion?.isEmptied) || mustBeInMusic(one) ? song : [],
   );
+  const extras = extrasIn(to);
   const wrong = [
+    ...owedExtras(disk).flatMap(({ text }) => (extras.includes(text) ? [] : text)),
     ...expected.filter((song) => !files.some((file) => file.song === song)),
     ...files.flatMap(({ song, isIntact }) => (isIntact ? [] : song)),
   ];

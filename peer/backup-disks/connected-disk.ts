@@ -30,7 +30,7 @@ import { type HeldGate, holdGate } from '../../storage/gate/gates.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { catchUp, type CatchUpOptions } from './catch-up.ts';
-import { type ExtrasOptions, ExtrasRound } from './extras/extras-round.ts';
+import { type ExtrasOptions, ExtrasRound } from './extras-round.ts';
 import type { KnownDisks } from './known-disks.ts';
 import type { OldFormat } from './old-format.ts';
 import type { Workbench } from './placer.ts';

@@ -8,9 +8,9 @@ import { type IndexedExtra, isInMusic } from '../../storage/backup-disk/entry.ts
 import type { ExtraOrigin } from '../../storage/backup-disk/extra-entry.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { DiskAway } from '../../storage/disks/away.ts';
+import { readAsItIs } from '../../storage/files/read-verified.ts';
 import { statfs } from '../../storage/gate/fs.ts';
 import { albumKeyOf, albumsOf, pathInAlbum } from './album-places.ts';
-import { readExtra } from './disk/extras.ts';
 import type { NamedFolder } from './named-folder.ts';
 import type { Problems } from './problems.ts';
 import type { RestoreFile } from './restore-job.ts';
@@ -86,7 +86,7 @@ export class ConnectedExtras {
     if (!(await target.isFree(path))) return;
 
     try {
-      const open = (): Contents => readExtra(entry, join(backupRoot, entry.path), signal);
+      const open = (): Contents => readAsItIs(join(backupRoot, entry.path), entry, signal);
       await target.put(path, entry, { open, changedMs: origin.changedMs });
       // Another disk's copy may have failed before.
       problems.delete(path, 'no-copy');

@@ -102,3 +102,9 @@ export async function layoutAsItIs(path: string, signal?: AbortSignal, part?: Ra
   const file = fileIdOf({ payload, prefixHash: empty, suffixHash: empty });
   return { file, payload, prefixBytes: 0, payloadBytes, suffixBytes: 0 };
 }
+
+/** Like `readVerified`, for a file that `layoutAsItIs` has described. */
+export function readAsItIs(path: string, layout: StoredLayout, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
+  const start = [path, 0] as const;
+  return readVerified({ prefix: start, audio: start, suffix: start }, layout, signal);
+}

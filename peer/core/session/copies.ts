@@ -1,7 +1,7 @@
 // Opens the parts that protect songs against loss: spare copies, the trash, and the checks and warnings around them.
 import type { PayloadId } from '../../../lib/ids.ts';
 import { BackupDisks } from '../../backup-disks/backup-disks.ts';
-import { SavedExtras } from '../../backup-disks/extras/saved-extras.ts';
+import { SavedExtras } from '../../backup-disks/saved-extras.ts';
 import { contentsOf } from '../../copies/fetching/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';

@@ -16,7 +16,7 @@ import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { LocalFiles } from '../../../storage/local-files.ts';
-import type { OwnExtras } from '../../backup-disks/extras/own-extras.ts';
+import type { OwnExtras } from '../../backup-disks/own-extras.ts';
 import type { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import type { CopiesMachine } from '../../copies/options.ts';
 import type { Layout } from '../../copies/protection/rule.ts';

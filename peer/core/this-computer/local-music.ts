@@ -23,7 +23,7 @@ import type { Problem } from '../../../storage/scanner/folders/folder.ts';
 import type { PlaylistPaths } from '../../../storage/scanner/folders/playlist-paths.ts';
 import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
 import { isWindowsOrMac, type LostPlace, Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
-import { OwnExtras } from '../../backup-disks/extras/own-extras.ts';
+import { OwnExtras } from '../../backup-disks/own-extras.ts';
 import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';

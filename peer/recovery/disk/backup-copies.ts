@@ -13,6 +13,7 @@ import {
 import { ignoreUnlessAway } from '../../../storage/disks/away.ts';
 import {
   layoutAsItIs,
+  readAsItIs,
   readSmallFile,
   readVerified,
   type SongParts,
@@ -114,10 +115,8 @@ export async function unverifiedCopy(
   doubt: NonNullable<DiskCopy['doubt']>,
   signal: AbortSignal,
 ): Promise<DiskCopy> {
-  // This layout takes the whole file for audio, so its prefix and suffix are empty.
   const layout = await layoutAsItIs(path, signal);
-  const start = [path, 0] as const;
-  return { layout, doubt, open: () => readVerified({ prefix: start, audio: start, suffix: start }, layout, signal) };
+  return { layout, doubt, open: () => readAsItIs(path, layout, signal) };
 }
 
 /** Hashes a file's audio, wherever its tags have moved it. @returns undefined if it has none @throws DiskAway */

@@ -1,21 +1,15 @@
 // Lists the extras of a backup disk, such as booklets, for a restore. Each goes into the folder that its album gets.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { type IndexedExtra, isInMusic } from '../../../storage/backup-disk/entry.ts';
-import { readVerified } from '../../../storage/files/read-verified.ts';
+import { readAsItIs } from '../../../storage/files/read-verified.ts';
 import { albumKeyOf, albumsOf, pathInAlbum } from '../album-places.ts';
 import type { Need } from '../need.ts';
 import type { BackupPaths } from './backup-paths.ts';
 import { rewrittenCopies } from './backup-copies.ts';
 import type { DiskFile, FindCopy } from './disk-file.ts';
 
-/** Reads an extra from a file that should have its contents. Reading fails if it hasn't. */
-export function readExtra(extra: IndexedExtra, path: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-  const start = [path, 0] as const;
-  return readVerified({ prefix: start, audio: start, suffix: start }, extra, signal);
-}
-
 function copyOfExtra(extra: IndexedExtra, path: string): FindCopy {
-  return async (signal) => ({ layout: extra, open: () => readExtra(extra, path, signal) });
+  return async (signal) => ({ layout: extra, open: () => readAsItIs(path, extra, signal) });
 }
 
 /** The extras among a backup's entries, as files to restore. */

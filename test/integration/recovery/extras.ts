@@ -3,7 +3,15 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
-import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, withMusic } from '../../fixtures/backups/backup-disks.ts';
+import {
+  caughtUp,
+  type Files,
+  fill,
+  laptopWithDisk,
+  musicOn,
+  onDisk,
+  withMusic,
+} from '../../fixtures/backups/backup-disks.ts';
 import { EXTRAS, hashesOf, SONGS } from '../../fixtures/backups/extras.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { damage } from '../../fixtures/faults/damage.ts';
@@ -13,7 +21,8 @@ import { home } from '../../fixtures/whole-peer.ts';
 const MUSIC = { ...SONGS, ...EXTRAS };
 
 t.test('a restore writes the extras under their true names, and keeps the files that are there', async (t) => {
-  const odd = process.platform === 'win32' ? {} : { 'Kites/Who? "Me": no.pdf': 'odd', 'Kites/aux.txt': 'a device' };
+  const odd: Files =
+    process.platform === 'win32' ? {} : { 'Kites/Who? "Me": no.pdf': 'odd', 'Kites/aux.txt': 'a device' };
   const { laptop, disk } = await laptopWithDisk(t, { ...MUSIC, ...odd, 'Kites/old.log': 'deleted' });
   await rm(join(laptop.music, 'Kites/old.log'));
   await caughtUp(laptop);

@@ -1,7 +1,7 @@
 // Faults that would lose an extra from a backup disk, or put a private file on one.
 import type { Mutation } from '../mutation.ts';
 
-const OWN = 'peer/backup-disks/extras/own-extras.ts';
+const OWN = 'peer/backup-disks/own-extras.ts';
 
 export const EXTRAS: readonly Mutation[] = [
   {
@@ -19,7 +19,7 @@ export const EXTRAS: readonly Mutation[] = [
   {
     name: 'shared-extra-deleted',
     why: 'One computer moves an extra to Deleted that another still has.',
-    patches: [{ file: 'peer/backup-disks/extras/extras-round.ts', find: 'others.length > 0', replace: 'false' }],
+    patches: [{ file: 'peer/backup-disks/extras-round.ts', find: 'others.length > 0', replace: 'false' }],
     trace: { file: 'backup-disks/extras-of-computers', claim: 'an extra that two computers have' },
   },
 ];

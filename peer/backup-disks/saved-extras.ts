@@ -3,19 +3,19 @@
 //
 //     <id> extras   the stamps of the extras on that disk, joined; in the section of inventory.ts
 import { isDeepStrictEqual } from 'node:util';
-import type { Shutdown } from '../../../lib/async/shutdown.ts';
-import type { Task } from '../../../lib/async/task.ts';
-import type { Tasks } from '../../../lib/async/tasks.ts';
-import { hex, type PeerId } from '../../../lib/ids.ts';
-import type { Trouble } from '../../../lib/log.ts';
-import type { Millis } from '../../../lib/time.ts';
-import { isInMusic } from '../../../storage/backup-disk/entry.ts';
-import { type Database, section, type Section, written } from '../../../storage/database.ts';
-import { FeatureRegister, type FeatureRegisterOptions } from '../../replication/feature-register.ts';
-import type { Replica } from '../../replication/replica.ts';
-import type { BackupDisks } from '../backup-disks.ts';
-import type { ConnectedDisk } from '../connected-disk.ts';
-import { DISK_PREFIX } from '../disk-record.ts';
+import type { Shutdown } from '../../lib/async/shutdown.ts';
+import type { Task } from '../../lib/async/task.ts';
+import type { Tasks } from '../../lib/async/tasks.ts';
+import { hex, type PeerId } from '../../lib/ids.ts';
+import type { Trouble } from '../../lib/log.ts';
+import type { Millis } from '../../lib/time.ts';
+import { isInMusic } from '../../storage/backup-disk/entry.ts';
+import { type Database, section, type Section, written } from '../../storage/database.ts';
+import { FeatureRegister, type FeatureRegisterOptions } from '../replication/feature-register.ts';
+import type { Replica } from '../replication/replica.ts';
+import type { BackupDisks } from './backup-disks.ts';
+import type { ConnectedDisk } from './connected-disk.ts';
+import { DISK_PREFIX } from './disk-record.ts';
 import { originOn } from './extras-plan.ts';
 import type { Extra, OwnExtras } from './own-extras.ts';
 

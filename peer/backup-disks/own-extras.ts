@@ -1,22 +1,22 @@
 // Finds this computer's extras among the files that are neither songs nor their sidecars. It reads no file, and asks a
 // disk for sizes and times again only after the scanner has looked at their folder.
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { codeOf } from '../../../lib/errors.ts';
-import { contentId, type SongId } from '../../../lib/ids.ts';
-import { fold } from '../../../lib/music/fold.ts';
-import { splitDisc } from '../../../lib/music/names.ts';
-import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import { birthTimeOf } from '../../../storage/backup-disk/birth-time.ts';
-import { type ExtraOrigin, isExtraName } from '../../../storage/backup-disk/extra-entry.ts';
-import { isPath } from '../../../storage/cache/file-name.ts';
-import type { FileStore } from '../../../storage/file-store.ts';
-import { lstat } from '../../../storage/gate/fs.ts';
-import { isAudioName, isPlaceholderFile } from '../../../storage/scanner/folders/folder.ts';
-import { isBelow, isWithin } from '../../../storage/scanner/folders/is-below.ts';
-import { PROTECTED } from '../../../storage/scanner/formats/refusals.ts';
-import type { Scanner } from '../../../storage/scanner/scanner.ts';
-import { DISC } from '../../../storage/scanner/tags/path-words.ts';
-import { folderIdOf, folderNameOf } from '../../copies/names/own-names.ts';
+import { codeOf } from '../../lib/errors.ts';
+import { contentId, type SongId } from '../../lib/ids.ts';
+import { fold } from '../../lib/music/fold.ts';
+import { splitDisc } from '../../lib/music/names.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
+import { birthTimeOf } from '../../storage/backup-disk/birth-time.ts';
+import { type ExtraOrigin, isExtraName } from '../../storage/backup-disk/extra-entry.ts';
+import { isPath } from '../../storage/cache/file-name.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import { lstat } from '../../storage/gate/fs.ts';
+import { isAudioName, isPlaceholderFile } from '../../storage/scanner/folders/folder.ts';
+import { isBelow, isWithin } from '../../storage/scanner/folders/is-below.ts';
+import { PROTECTED } from '../../storage/scanner/formats/refusals.ts';
+import type { Scanner } from '../../storage/scanner/scanner.ts';
+import { DISC } from '../../storage/scanner/tags/path-words.ts';
+import { folderIdOf, folderNameOf } from '../copies/names/own-names.ts';
 
 /** Reaches Scans/Booklet, but not far into a folder of documents that happens to have a recording at its top. */
 const SUBFOLDERS_MAX = 2;

@@ -3,16 +3,16 @@
 //
 // Like a song, an extra only leaves the disk's Music folder on evidence, and only its own computer can have any.
 import { posix } from 'node:path';
-import type { PeerId, SongId } from '../../../lib/ids.ts';
-import type { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
-import { type IndexedExtra, isInMusic } from '../../../storage/backup-disk/entry.ts';
-import type { ExtraOrigin } from '../../../storage/backup-disk/extra-entry.ts';
-import { MUSIC } from '../../../storage/backup-disk/layout.ts';
-import type { Library } from '../../../storage/library/library.ts';
-import type { Trash } from '../../copies/trash/trash.ts';
-import { albumKeyOf, albumsOf, pathInAlbum } from '../../recovery/album-places.ts';
-import { portablePath } from '../../recovery/file-names.ts';
-import { DiskPaths } from '../disk-paths.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
+import { type IndexedExtra, isInMusic } from '../../storage/backup-disk/entry.ts';
+import type { ExtraOrigin } from '../../storage/backup-disk/extra-entry.ts';
+import { MUSIC } from '../../storage/backup-disk/layout.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Trash } from '../copies/trash/trash.ts';
+import { albumKeyOf, albumsOf, pathInAlbum } from '../recovery/album-places.ts';
+import { portablePath } from '../recovery/file-names.ts';
+import { DiskPaths } from './disk-paths.ts';
 
 export const originOn = ({ origins }: IndexedExtra, computer: PeerId): ExtraOrigin | undefined =>
   origins.find((origin) => origin.computer === computer);

@@ -5,19 +5,19 @@
 // 3. Those that were replaced or deleted move to Deleted.
 // 4. If songs are waiting for space, extras whose originals still exist make way for them.
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../../lib/collections/group-by.ts';
-import { PeerError } from '../../../lib/errors.ts';
-import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
-import { type IndexedExtra, isInMusic } from '../../../storage/backup-disk/entry.ts';
-import type { ExtraOrigin } from '../../../storage/backup-disk/extra-entry.ts';
-import type { Staged } from '../../../storage/backup-disk/writer.ts';
-import { isDiskFull, roomIn } from '../../../storage/disks/room.ts';
-import { layoutAsItIs, type StoredLayout } from '../../../storage/files/read-verified.ts';
-import { statfs } from '../../../storage/gate/fs.ts';
-import { type CatchUpOptions, overheadOf } from '../catch-up.ts';
-import { readOriginal } from '../library-source.ts';
-import { BATCH, type Workbench } from '../placer.ts';
-import { Tidier } from '../tidy.ts';
+import { groupBy } from '../../lib/collections/group-by.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { type PeerId, randomHalfId } from '../../lib/ids.ts';
+import { type IndexedExtra, isInMusic } from '../../storage/backup-disk/entry.ts';
+import type { ExtraOrigin } from '../../storage/backup-disk/extra-entry.ts';
+import type { Staged } from '../../storage/backup-disk/writer.ts';
+import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
+import { layoutAsItIs, type StoredLayout } from '../../storage/files/read-verified.ts';
+import { statfs } from '../../storage/gate/fs.ts';
+import { type CatchUpOptions, overheadOf } from './catch-up.ts';
+import { readOriginal } from './library-source.ts';
+import { BATCH, type Workbench } from './placer.ts';
+import { Tidier } from './tidy.ts';
 import { AlbumsOnDisk, extrasThatYield, fateOfAlbum, mayMoveTo, originOn } from './extras-plan.ts';
 import type { Extra, OwnExtras } from './own-extras.ts';
 

@@ -26,7 +26,6 @@ import { unlessStalled } from '../../storage/gate/look-up.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import { reasonOf } from '../../storage/disks/disk-error.ts';
 import type { StoredNames } from '../copies/names/stored-names.ts';
-import { leftOutIn } from '../copies/trash/mass-deletions.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
@@ -58,7 +57,7 @@ const PUBLISH_DELAY_MS: Millis = 200;
 /** Publishing rests in proportion to the time spent counting. A count that takes longer has mostly been waiting. */
 const COUNT_MS_MAX: Millis = 500;
 
-type Parts = { readonly trash: Pick<Trash, 'massDeletion' | 'songs'> } & ConnectedDiskOptions &
+type Parts = { readonly trash: Pick<Trash, 'leftOutCount' | 'massDeletion'> } & ConnectedDiskOptions &
   FinderOptions &
   LibrarySourceOptions &
   KnownNamesOptions &
@@ -221,8 +220,8 @@ export class BackupDisks extends EventEmitter<Events> {
   /** A disk only reports how many songs it holds back, so the trash has to tell why they left the library. */
   #withHeldLeftOut(disk: DiskJson): DiskJson {
     if (disk.heldSongs === 0) return disk;
-    const { songs, massDeletion } = this.#options.trash;
-    const heldLeftOut = Math.min(leftOutIn(songs)?.songs ?? 0, disk.heldSongs - (massDeletion?.songs ?? 0));
+    const { leftOutCount, massDeletion } = this.#options.trash;
+    const heldLeftOut = Math.min(leftOutCount, disk.heldSongs - (massDeletion?.songs ?? 0));
     return heldLeftOut > 0 ? { ...disk, heldLeftOut } : disk;
   }
 

@@ -43,3 +43,9 @@ export function trashStatus(
     ...(leftOut && { leftOut: { ...leftOut, inTrash: deleted.filter(({ isLeftOut }) => isLeftOut).length } }),
   };
 }
+
+/** The trash as it is listed without this computer's login. */
+export function withoutLeftOut({ leftOut, ...trash }: NonNullable<StatusJson['trash']>): typeof trash {
+  const songs = trash.songs - (leftOut?.inTrash ?? 0);
+  return { ...trash, songs, onlyHere: Math.min(trash.onlyHere, songs) };
+}

@@ -20,6 +20,8 @@ export interface ThumbnailsOptions {
   readonly store: Pick<ThumbnailStore, 'keep' | 'names' | 'read'>;
   readonly pictures: Pick<Pictures, 'holdersOf' | 'holds' | 'localCover' | 'withCover'>;
   readonly decoder: Pick<PictureDecoder, 'shrink' | 'shrinkLocal'>;
+  /** Whether a cover belongs to songs that are no longer shared, so that its stored thumbnails must not be shown. */
+  readonly isWithheld: (cover: string) => Promise<boolean>;
   readonly onSent: (bytes: number) => void;
 }
 
@@ -47,6 +49,7 @@ export class Thumbnails {
     const spec = { cover, side, jpeg };
     const name = this.#nameOf(spec);
     return shared(this.#getting, name, async () => {
+      if (await this.#options.isWithheld(cover)) return null;
       const found = (await this.#options.store.read(name)) ?? (await this.#fromHolder(spec));
       return found ?? (await this.#make(spec))?.picture ?? (await this.#fromLarger(spec));
     });

@@ -2,10 +2,14 @@
 import { dirname, join } from 'node:path';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { TrashScope } from '../copies/trash/trash.ts';
 import { Obstacle } from './outcome.ts';
 import type { LibraryRestoreOptions } from './library-restore.ts';
 import { type Plan, type PlannedFile, sourceOf } from './restore-plan.ts';
 import { checkWritable } from './writable-folder.ts';
+
+/** Any computer may ask for songs to be put back, so that must not share a song again that is no longer shared. */
+export const PUT_BACK_SCOPE: TrashScope = { withLeftOut: false };
 
 /** Leaves out other computers' files of a song, which differ in their tags, unless only they have a copy. */
 export async function ownFilesIn(plan: Plan, self: PeerId, catalog: Pick<Catalog, 'holdingsOf'>): Promise<Plan> {

@@ -28,7 +28,7 @@ import { Nesting } from './nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
 import type { PartialNotes } from './partial-notes.ts';
-import { checkPutBack, ownFilesIn } from './put-back-check.ts';
+import { checkPutBack, ownFilesIn, PUT_BACK_SCOPE } from './put-back-check.ts';
 import { type CountedFile, RestoreJob, type RestoreSource, totalsOf } from './restore-job.ts';
 import {
   type Plan,
@@ -51,7 +51,7 @@ export interface RestoreOptions {
     readonly members: { readonly isOnline: (peer: PeerId) => boolean };
     readonly sharing: Readers;
     readonly storedNames: Pick<StoredNames, 'find'>;
-    readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
+    readonly trash: Pick<Trash, 'isRestorable' | 'songsIn'>;
   }>;
   readonly openDisk: (request: FromDisk, need?: Need) => Promise<RestoreSource>;
   readonly previewDisk: (request: FromDisk, need?: Need) => Promise<CountedFile[]>;
@@ -158,9 +158,8 @@ export class Restore {
 
     const { catalog, trash } = await this.#options.session();
     await catalog.complete();
-    await trash.settled();
 
-    const listed = new Set(trash.songs.map(({ id }) => id));
+    const listed = new Set((await trash.songsIn(PUT_BACK_SCOPE)).map(({ id }) => id));
     const library = await catalog.library();
     const deleted = songs.filter((song) => listed.has(song));
     const plan = await ownFilesIn(planForDeleted(deleted, library, trash), this.#options.self(), catalog);
@@ -299,7 +298,6 @@ export class Restore {
 
     const { catalog, trash } = await session();
     await catalog.complete();
-    await trash.settled();
     const library = await catalog.library();
 
     if (copyOnly) {
@@ -315,7 +313,8 @@ export class Restore {
     }
 
     const chosen = songs && new Set(songs);
-    const deleted = trash.songs.map(({ id }) => id).filter((id) => !chosen || chosen.has(id));
+    const listed = await trash.songsIn({ withLeftOut: true });
+    const deleted = listed.map(({ id }) => id).filter((id) => !chosen || chosen.has(id));
     const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, trash);
     if (plan.files.length > 0) return plan;
 

@@ -90,6 +90,11 @@ export class CompanionStore {
     for (const [id, { songs }] of this.#kept) if (songs.size === 0) await this.#drop(id);
   }
 
+  /** The songs that this companion is stored for. */
+  songsWith(id: string): Iterable<PayloadId> {
+    return this.#kept.get(id)?.songs ?? [];
+  }
+
   /** Whether this companion is stored for this song. */
   keeps(payload: PayloadId, id: string): boolean {
     return this.#kept.get(id)?.songs.has(payload) === true;

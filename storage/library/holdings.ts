@@ -6,6 +6,7 @@ import {
   decodeCopy,
   decodeHolding,
   descriptionKey,
+  isGoneKey,
   parseCopyKey,
   parseDescriptionKey,
 } from '../../lib/music/song.ts';
@@ -43,7 +44,7 @@ export class Holdings {
   async of(audio: SongId): Promise<Holding[]> {
     const holdings: Holding[] = [];
     for await (const some of this.#store.registers(`holding/${audio}/`)) holdings.push(...this.#decode(some));
-    return holdings;
+    return this.#withoutReplaced(holdings);
   }
 
   /** Reads registers by name, which takes a tenth of the time of searching for them. */
@@ -51,8 +52,16 @@ export class Holdings {
     const rows = new Map(registers.map((register) => [registerRow(register), register]));
     const inOrder = [...rows.keys()].sort().map((row) => rows.get(row) as RegisterId);
     const holdings = new Map<SongId, Holding[]>();
-    for (const holding of this.#decode(await this.#store.held(inOrder)))
-      append(holdings, holding.description.song, holding);
+    const operations = await this.#store.held(inOrder);
+    for (const holding of this.#decode(operations)) append(holdings, holding.description.song, holding);
+    if (this.forgotten.length === 0) return holdings;
+
+    for (const [audio, some] of holdings) holdings.set(audio, this.#withoutReplaced(some));
+    // A song that is shared again regains the holdings that were dropped, whose registers the caller can't name.
+    for (const operation of operations) {
+      const ids = operation?.value === null && isGoneKey(operation.key) && parseDescriptionKey(operation.key);
+      if (ids) holdings.set(ids.song, await this.of(ids.song));
+    }
     return holdings;
   }
 
@@ -65,14 +74,14 @@ export class Holdings {
         const audio = parseDescriptionKey(operation.key)?.song;
         if (!audio) continue;
         if (audio !== current) {
-          if (current) yield [current, holdings];
+          if (current) yield [current, this.#withoutReplaced(holdings)];
           current = audio;
           holdings = [];
         }
         holdings.push(...this.#decode([operation]));
       }
     }
-    if (current) yield [current, holdings];
+    if (current) yield [current, this.#withoutReplaced(holdings)];
   }
 
   async copiesOf(payload: PayloadId): Promise<Copy[]> {
@@ -105,6 +114,26 @@ export class Holdings {
     }
     this.replacedBy = replacedBy;
     return (this.forgotten = forgotten);
+  }
+
+  /** Drops a forgotten computer's files of a song that its replacement has stopped sharing. Their copies would otherwise
+   *  keep the song in the library. */
+  #withoutReplaced(holdings: Holding[]): Holding[] {
+    if (!holdings.some(({ forgotten }) => forgotten)) return holdings;
+    const stopped = holdings.filter(({ description }) => description.isLeftOut).map(({ origin }) => origin);
+
+    return holdings.filter(({ origin, description, forgotten }) => {
+      if (!forgotten || description.goneAtMs !== undefined) return true;
+      return !this.#replacementsOf(origin).some((peer) => stopped.includes(peer));
+    });
+  }
+
+  /** The computer that replaced a forgotten one, the one that replaced that, and so on. */
+  #replacementsOf(peer: PeerId): PeerId[] {
+    const chain: PeerId[] = [];
+    for (let next = this.replacedBy.get(peer); next && !chain.includes(next); next = this.replacedBy.get(next))
+      chain.push(next);
+    return chain;
   }
 
   /** A register that describes nothing readable (a newer version's) is kept and passed on, but not shown. */

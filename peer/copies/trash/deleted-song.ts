@@ -56,9 +56,17 @@ export function describeDeleted(
 }
 
 /** Whether the last of a song's files to go was left out, rather than deleted. */
-export function wasLeftOut(holdings: readonly Holding[]): boolean {
+function wasLeftOut(holdings: readonly Holding[]): boolean {
   const files = holdings.map(({ description }) => description).filter(({ excerpt }) => !excerpt);
   const [last] = files.sort((a, b) => (b.goneAtMs ?? 0) - (a.goneAtMs ?? 0));
   const sinceMs = (last?.goneAtMs ?? 0) - SAME_DELETION_MS;
   return files.some(({ file, isLeftOut, goneAtMs = 0 }) => isLeftOut && file === last?.file && goneAtMs >= sinceMs);
+}
+
+/** The computers that had a song which is no longer shared; undefined if it was deleted instead.
+ *  @param deleters those whose records are known to be of their own files (see stored-deletions.ts). Any other record,
+ *  such as that of an outdated copy, doesn't say why the file went. */
+export function formerSharersIn(holdings: readonly Holding[], deleters: readonly PeerId[]): PeerId[] | undefined {
+  const records = deleters.length > 0 ? holdings.filter(({ origin }) => deleters.includes(origin)) : holdings;
+  return wasLeftOut(records) ? records.map(({ origin }) => origin) : undefined;
 }

@@ -10,7 +10,8 @@
 // Any query for the age of a deletion may start its 30 days too; see `#startRetentionAndGetTime`.
 //
 // A song was "left out" if its file wasn't deleted, but a rule of the scanner now skips it, or its music folder is no
-// longer shared. People read "no longer shared" for both.
+// longer shared. People read "no longer shared" for both. Such a song is only listed on the computers that had it or
+// have a copy, and ./withheld-songs.ts keeps it from the others.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
@@ -28,12 +29,12 @@ import {
   type DeletedSong,
   deletionsOf,
   describeDeleted,
+  formerSharersIn,
   hasCopy,
   recordsOf,
-  wasLeftOut,
 } from './deleted-song.ts';
 import { type Deletion, deletionName, Emptyings, type EmptyingsOptions } from './emptyings.ts';
-import { type MassDeletion, massDeletionIn } from './mass-deletions.ts';
+import { leftOutIn, type MassDeletion, massDeletionIn } from './mass-deletions.ts';
 import { wipedFilesIn } from './wiped-tags.ts';
 
 export interface TrashOptions extends EmptyingsOptions {
@@ -49,6 +50,18 @@ export interface TrashOptions extends EmptyingsOptions {
   readonly onError: (error: unknown) => void;
 }
 
+/** What a request may list and empty. */
+export interface TrashScope {
+  /** Whether it includes the songs that are no longer shared, which needs this computer's login. */
+  readonly withLeftOut: boolean;
+}
+
+interface Lists {
+  readonly minute: number;
+  readonly inHouse: readonly DeletedSong[];
+  readonly here: readonly DeletedSong[];
+}
+
 /** Songs that are reviewed before the event loop gets its turn. */
 const SONGS_PER_TURN = 512;
 const REGISTERS_PER_WRITE = 32;
@@ -56,8 +69,8 @@ const REGISTERS_PER_WRITE = 32;
 export class Trash {
   readonly #options: TrashOptions;
   readonly #emptyings: Emptyings;
-  /** The list is made at most once a minute while nothing changes, because every status request asks for it. */
-  #cachedList: { readonly minute: number; readonly songs: readonly DeletedSong[] } | undefined;
+  /** The lists are made at most once a minute while nothing changes, because every status request asks for them. */
+  #cachedLists: Lists | undefined;
   /** Songs whose deletion records or emptyings have changed since they were reviewed. */
   readonly #staleSongs = new Set<SongId>();
   /** Whether the next review has to load the emptyings, and to cover every deleted song. */
@@ -66,7 +79,8 @@ export class Trash {
   readonly #justDisappeared = new Map<SongId, Set<FileId>>();
   /** The records of the files that had each song's wiped tags. */
   readonly #wipedTagFiles = new Map<SongId, readonly FileDescription[]>();
-  readonly #leftOutSongs = new Set<SongId>();
+  /** The songs that were left out, and the computers that had them. */
+  readonly #leftOutSongs = new Map<SongId, readonly PeerId[]>();
   #pendingReviews = 0;
   #massDeletion: MassDeletion | undefined;
   readonly #queue = new SerialQueue();
@@ -78,11 +92,37 @@ export class Trash {
 
   /** The latest deletion first. Empty while the library is loading. Await `settled` to include the latest changes. */
   get songs(): readonly DeletedSong[] {
-    const library = this.#options.catalog.current;
-    if (!library) return [];
-    const minute = Math.floor(this.#options.clock.wall() / 60_000);
-    if (this.#cachedList?.minute !== minute) this.#cachedList = { minute, songs: this.#list(library) };
-    return this.#cachedList.songs;
+    return this.#lists()?.here ?? [];
+  }
+
+  /** Lists the songs once all are reviewed, because one that was left out looks deleted until then. */
+  async songsIn({ withLeftOut }: TrashScope): Promise<readonly DeletedSong[]> {
+    await this.#options.catalog.settled();
+    while (this.#pendingReviews > 0) await this.settled();
+    return withLeftOut ? this.songs : this.songs.filter(({ isLeftOut }) => !isLeftOut);
+  }
+
+  /** The number of songs that were left out in the whole house, whether or not this computer lists them. */
+  get leftOutCount(): number {
+    return leftOutIn(this.#lists()?.inHouse ?? [])?.songs ?? 0;
+  }
+
+  #lists(): Lists | undefined {
+    const { catalog, clock } = this.#options;
+    if (!catalog.current) return undefined;
+
+    const minute = Math.floor(clock.wall() / 60_000);
+    if (this.#cachedLists?.minute !== minute) {
+      const inHouse = this.#list(catalog.current);
+      this.#cachedLists = { minute, inHouse, here: inHouse.filter((song) => this.#isListedHere(song)) };
+    }
+    return this.#cachedLists;
+  }
+
+  #isListedHere({ id, copiers, isUnplugged = false }: DeletedSong): boolean {
+    const { self } = this.#options;
+    const sharers = this.#leftOutSongs.get(id);
+    return !sharers || sharers.includes(self) || copiers.includes(self) || isUnplugged;
   }
 
   /** The answer is frozen during a review, because new songs in the trash may turn out to have been left out. */
@@ -171,17 +211,18 @@ export class Trash {
 
   /** Deletes the copies of the songs that are listed here. ./emptyings.ts decides which other computers do the same.
    *  Offline ones do so when they return. */
-  async empty(): Promise<Acknowledgement> {
-    const records = [...(await this.#listedRecords()), ...this.#unlistedRecords()];
+  async empty(scope: TrashScope): Promise<Acknowledgement> {
+    const records = [...(await this.#listedRecords(scope)), ...this.#unlistedRecords()];
     return this.#writeEmptying(this.#emptyings.changesForAll(records));
   }
 
   /** Like `empty`, for those of these songs that are listed. */
   async remove(
     songs: readonly SongId[],
+    scope: TrashScope,
   ): Promise<{ readonly acknowledged: Acknowledgement; readonly removed: ReadonlySet<SongId> }> {
     const chosen = new Set(songs);
-    const records = (await this.#listedRecords()).filter(({ song }) => chosen.has(song));
+    const records = (await this.#listedRecords(scope)).filter(({ song }) => chosen.has(song));
     const changes = this.#emptyings.changesFor(records);
     const acknowledged = changes.length > 0 ? await this.#writeEmptying(changes) : 'replicated';
     return { acknowledged, removed: new Set(records.map(({ song }) => song)) };
@@ -199,12 +240,12 @@ export class Trash {
   }
 
   /** The deletion records of the songs in the trash, once the catalog and the reviews are up to date. */
-  async #listedRecords(): Promise<DeletedFile[]> {
+  async #listedRecords(scope: TrashScope): Promise<DeletedFile[]> {
     const { catalog } = this.#options;
     await catalog.complete();
-    await this.settled();
+    const songs = await this.songsIn(scope);
     const library = catalog.current;
-    return library ? this.songs.flatMap(({ id }) => recordsOf(library, id)) : [];
+    return library ? songs.flatMap(({ id }) => recordsOf(library, id)) : [];
   }
 
   async #writeEmptying(changes: Change[]): Promise<Acknowledgement> {
@@ -248,7 +289,7 @@ export class Trash {
   }
 
   catalogChanged(): void {
-    this.#cachedList = undefined;
+    this.#cachedLists = undefined;
     this.#scheduleReview();
   }
 
@@ -292,7 +333,7 @@ export class Trash {
 
       await this.#emptyings.resolve(some, library);
       for (const song of some) isChanged = (await this.#review(library, song)) || isChanged;
-      this.#cachedList = undefined;
+      this.#cachedLists = undefined;
       await setImmediate();
     }
 
@@ -316,7 +357,9 @@ export class Trash {
     const exists = library.entry(song)?.exists === true;
     // The database is only read for a song that can still be restored.
     const holdings = records.some((record) => this.isRestorable(record)) ? await catalog.holdingsOf(song) : [];
-    if (!exists && wasLeftOut(holdings)) this.#leftOutSongs.add(song);
+    const deleters = records.flatMap((record) => this.#emptyings.deletersOf(record));
+    const sharers = exists ? undefined : formerSharersIn(holdings, deleters);
+    if (sharers) this.#leftOutSongs.set(song, sharers);
     else this.#leftOutSongs.delete(song);
 
     const wiped = exists ? wipedFilesIn(holdings) : [];

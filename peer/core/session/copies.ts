@@ -81,7 +81,7 @@ export function openCopies(context: Context): CopyParts {
     sharersUnknownTo: (peer) => backupDisks.sharersUnknownTo(peer),
   });
 
-  const storedNames = new StoredNames(context);
+  const storedNames = new StoredNames({ ...context, withheld: context.sharing.withheld });
   neighbours.serve(storedNames.handlers());
 
   const rollCall: RollCall = new RollCall({ ...context, checkDisks: () => backupDisks.copies.check() });

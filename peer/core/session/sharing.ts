@@ -7,6 +7,7 @@ import { StoredSongs } from '../../../storage/backup-disk/stored-songs.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { CompanionFiles } from '../../../storage/files/companion-files.ts';
 import { firstToRead } from '../../../storage/files/first-to-read.ts';
+import { WithheldSongs } from '../../copies/trash/withheld-songs.ts';
 import { Pictures } from '../../library/artwork.ts';
 import { PictureDecoder } from '../../library/picture-decoder.ts';
 import { Thumbnails } from '../../library/thumbnails.ts';
@@ -43,6 +44,7 @@ export interface Sharing {
   readonly foundPictures: FoundPictures;
   readonly pictureDecoder: PictureDecoder;
   readonly thumbnails: Thumbnails;
+  readonly withheld: WithheldSongs;
 }
 
 type Context = SessionContext & MemberParts & Views & LookupParts;
@@ -52,6 +54,7 @@ export function openSharing(context: Context): Sharing {
   const { stats } = machine;
   const local = new StoredSongs(machine.local);
   const besideOriginals = new CompanionFiles(machine.files);
+  const withheld = new WithheldSongs({ ...context, storedSongs: local, besideOriginals });
 
   const { sources, linkTo } = openSources(context);
 
@@ -107,10 +110,11 @@ export function openSharing(context: Context): Sharing {
     store,
     pictures,
     decoder: pictureDecoder,
+    isWithheld: async (id) => (await withheld.hasPicture(id)) && !(await people.corrections.cover(id)),
     onSent: (bytes) => stats.gaveOthers(bytes),
   });
 
-  serveRequests(context, { storedSongs: local, companions, thumbnails, foundPictures });
+  serveRequests(context, { storedSongs: local, companions, thumbnails, foundPictures, withheld });
 
   return {
     storedSongs: local,
@@ -123,6 +127,7 @@ export function openSharing(context: Context): Sharing {
     foundPictures,
     pictureDecoder,
     thumbnails,
+    withheld,
   };
 }
 
@@ -151,7 +156,8 @@ function serveRequests(
     companions,
     thumbnails,
     foundPictures,
-  }: Pick<Sharing, 'storedSongs' | 'companions' | 'thumbnails' | 'foundPictures'>,
+    withheld,
+  }: Pick<Sharing, 'storedSongs' | 'companions' | 'thumbnails' | 'foundPictures' | 'withheld'>,
 ): void {
   const { self, clock, machine, cache, catalog, members, neighbours } = context;
   const { guard, stats, sent } = machine;
@@ -179,7 +185,11 @@ function serveRequests(
     [THUMBNAIL_METHOD, thumbnails.handle],
     [FOUND_COVER_METHOD, foundPictures.handle],
   ] as const;
-  for (const [method, handler] of [...chunks, ...artwork])
-    handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
+  for (const [method, handler] of [...chunks, ...artwork]) {
+    handlers.set(method, async (params, asker) => {
+      await withheld.check(method, params, asker.peer);
+      return { kind: 'bytes', ...(await handler(params, asker)) };
+    });
+  }
   neighbours.serve(withAudience('connected', handlers));
 }

@@ -14,15 +14,14 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'GET /api/trash': async ({ query, core, access, request }) => {
     await core.storage.noticeDisk();
     const { catalog, trash, members } = await core.session();
-    await catalog.settled();
-    await trash.settled();
+    const isComputerLogin = await access.managesComputer(request);
 
     const { trashed, undone } = core.hooks.uploadsInTrash;
     const uploaded = await trashed.list();
-    const seesPaths = uploaded.some(({ fileOf }) => fileOf) && (await access.managesComputer(request));
+    const seesPaths = uploaded.some(({ fileOf }) => fileOf) && isComputerLogin;
     const paths = seesPaths ? await undone.deletedPaths() : undefined;
     const library = await catalog.library();
-    return toTrashJson(trash.songs, {
+    return toTrashJson(await trash.songsIn({ withLeftOut: isComputerLogin }), {
       library,
       uploaded,
       paths,
@@ -35,26 +34,27 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     });
   },
 
-  'POST /api/trash/empty': async ({ core }) => {
+  'POST /api/trash/empty': async ({ core, access, request }) => {
+    const withLeftOut = await access.managesComputer(request);
     await core.hooks.uploadsInTrash.trashed.discard('all');
-    return written((await core.session()).trash.empty());
+    return written((await core.session()).trash.empty({ withLeftOut }));
   },
 
-  'POST /api/trash/remove': async ({ body, core }) => {
-    const { catalog, trash } = await core.session();
+  'POST /api/trash/remove': async ({ body, core, access, request }) => {
+    const { trash } = await core.session();
     const { trashed } = core.hooks.uploadsInTrash;
-    await catalog.settled();
-    await trash.settled();
+    const scope = { withLeftOut: await access.managesComputer(request) };
+    const songs = await trash.songsIn(scope);
 
     // A song's copies go with the last of its deleted files, behind which the song was hidden.
     const chosen = new Set(body.songs);
     const kept = await trashed.list();
-    const listed = new Set(withoutKept(trash.songs, kept).map(({ id }) => id));
+    const listed = new Set(withoutKept(songs, kept).map(({ id }) => id));
     const staying = kept.filter(({ id }) => !chosen.has(id));
-    const uncovered = withoutKept(trash.songs, staying).flatMap(({ id }) => (listed.has(id) ? [] : id));
+    const uncovered = withoutKept(songs, staying).flatMap(({ id }) => (listed.has(id) ? [] : id));
 
     const uploaded = await trashed.discard(body.songs);
-    const { acknowledged, removed } = await trash.remove([...chosen, ...uncovered]);
+    const { acknowledged, removed } = await trash.remove([...chosen, ...uncovered], scope);
 
     // A song of an undone upload may also be in the ordinary trash.
     const gone = new Set([...uploaded, ...removed].filter((id) => chosen.has(id)));

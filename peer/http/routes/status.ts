@@ -1,6 +1,7 @@
 // Routes for the state of a peer: health, metrics, members and roles.
 import type { statusRoutes } from '../../../lib/api/status.ts';
 import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
+import { withoutLeftOut } from '../../core/trash-status.ts';
 import { metricsOf } from '../metrics.ts';
 import { openapiOf } from '../openapi.ts';
 import type { Handlers } from '../route.ts';
@@ -21,8 +22,14 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
     await (await core.session()).reachability.refresh();
     const mayReplace = await core.replacement.subject();
     const status = { ...(await core.status()), ...(mayReplace && { mayReplace }) };
-    if (!status.copies || (await access.managesComputer(request))) return status;
-    return { ...status, copies: withoutFolderNames(status.copies) };
+    if (await access.managesComputer(request)) return status;
+
+    const { copies, trash } = status;
+    return {
+      ...status,
+      ...(copies && { copies: withoutFolderNames(copies) }),
+      ...(trash && { trash: withoutLeftOut(trash) }),
+    };
   },
 
   'GET /api/roles': ({ core }) => core.roles(),

@@ -19,7 +19,7 @@ const trashOf = async ({ peer }: Computer) => (await peer.core.session()).trash.
 const safeSongsOf = async ({ api }: Computer) => (await api.get('safe')).protection.songs;
 
 async function emptyTrash(one: Computer): Promise<void> {
-  await (await one.peer.core.session()).trash.empty();
+  await (await one.peer.core.session()).trash.empty({ withLeftOut: true });
   await caughtUp(one);
 }
 

@@ -45,6 +45,7 @@ function computer(
   const store = new ThumbnailStore(temporaryFolder(t));
   t.teardown(() => store.close());
   const thumbnails = new Thumbnails({
+    isWithheld: async () => false,
     network: 'home',
     store,
     decoder: { shrink: async () => SHRUNK_HERE, shrinkLocal: notRead },

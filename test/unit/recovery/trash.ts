@@ -152,7 +152,7 @@ t.test('emptying the trash deletes only the copies of deleted songs', async (t) 
   const files = [live('Live'), deleted('Deleted'), deleted('One of two files'), otherFile];
   const { trash, listed, copies } = await computerWith(t, files, ['Not synced yet']);
   t.strictSame(listed(), ['Deleted']);
-  await trash().empty();
+  await trash().empty({ withLeftOut: true });
   t.strictSame(listed(), []);
   t.strictSame(copies(), ['Live', 'One of two files', 'Not synced yet']);
 });
@@ -177,7 +177,7 @@ t.test('emptying takes exactly the songs that were listed, whatever the clocks s
   let emptied = new Registers();
   await t.test('on the computer that empties it', async (t) => {
     const { trash, store, listed, copies } = await computerWith(t, listedThere);
-    await trash().empty();
+    await trash().empty({ withLeftOut: true });
     t.strictSame([listed(), copies()], [[], []]);
     const value = store.winners(TRASH_SETTING)[0]?.value ?? new Uint8Array();
     t.strictSame(decode(value, { bytesMax: 64, code: 'BAD_OPERATION' }), [NOW, true], 'release 0.3 gets a time');
@@ -204,7 +204,7 @@ t.test('emptying takes exactly the songs that were listed, whatever the clocks s
 async function openHouse(t: Test) {
   const other = await computerWith(t, [deleted('Heron')]);
   await other.setHouse('open');
-  await other.trash().empty();
+  await other.trash().empty({ withLeftOut: true });
   t.strictSame(other.copies(), [], 'a computer deletes its own copies');
 
   const here = await computerWith(t, [deleted('Heron')]);
@@ -246,7 +246,7 @@ t.test("writing a record of somebody else's deletion gives a computer no say in 
 t.test("the record of an outdated copy doesn't keep a song that its computer has emptied", async (t) => {
   const outdated = deleted('Heron', NOW - DAY_MS);
   const other = await computerWith(t, [deleted('Heron'), { ...outdated, file: contentId<FileId>('earlier tags') }]);
-  await other.trash().empty();
+  await other.trash().empty({ withLeftOut: true });
   const { learnEmptying, learnRecord, state } = await openHouse(t);
   await learnRecord(outdated, ATTIC);
   await learnEmptying(other.store, OWNER);
@@ -259,13 +259,13 @@ t.test("making the house private doesn't carry out a visitor's emptying", async 
   await setHouse('private');
   t.strictSame(state(), KEPT);
   t.strictSame(trash().othersToEmpty(contentId('Heron')), []);
-  await trash().empty();
+  await trash().empty({ withLeftOut: true });
   t.strictSame(state(), ERASED);
 });
 
 t.test('a song whose copies an earlier release has erased stays out of the trash', async (t) => {
   const other = await computerWith(t, [deleted('Heron')]);
-  await other.trash().empty();
+  await other.trash().empty({ withLeftOut: true });
   const { listed, copies, learnEmptying, setHouse } = await computerWith(t, [deleted('Heron'), deleted('Punt')]);
   await learnEmptying(other.store, ATTIC);
   await setHouse('open');
@@ -283,7 +283,7 @@ t.test('an earlier emptying never takes a song that is deleted with a slow clock
 t.test('what a computer emptied before its upgrade stays emptied when it empties the trash again', async (t) => {
   const { trash, listed, emptyByTime, restart } = await computerWith(t, [deleted('Heron')]);
   await emptyByTime(NOW, HERE);
-  await trash().empty();
+  await trash().empty({ withLeftOut: true });
   await restart();
   t.strictSame(listed(), []);
 });

@@ -6,6 +6,7 @@ import { commandFor, runHere, say } from '../lib/advice.ts';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { makeFolder } from './files/durable.ts';
 import { damageBehind, DatabaseDamage, reportIfDamage } from './stores/database-damage.ts';
+import { hasLostManifest, LOST_MANIFEST } from './stores/lost-manifest.ts';
 import { readdir } from './gate/fs.ts';
 
 export type Database = Level<string, Uint8Array>;
@@ -43,7 +44,10 @@ export async function openDatabase(dataFolder: string): Promise<Database> {
     await makeFolder(folder);
     if (await lostCurrent(folder)) throw damaged('CURRENT is missing');
     const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view', cacheSize: BLOCK_CACHE_BYTES });
-    await database.open();
+    // A peer that is still running comes first, because its database can only be recovered through it.
+    await database.open().catch(async (error: Error) => {
+      throw codeOf(error.cause) !== 'LEVEL_LOCKED' && (await hasLostManifest(folder)) ? damaged(LOST_MANIFEST) : error;
+    });
     return database;
   } catch (error) {
     throw explain(error, dataFolder);

@@ -8,6 +8,7 @@ import { latestCommits } from '../../storage/commit-log.ts';
 import { watchForDamage } from '../../storage/stores/database-damage.ts';
 import { damaged, type Database } from '../../storage/database.ts';
 import { type CommitNumbers, type Loss, readLastStop, writeLastStop } from '../../storage/stores/last-stop.ts';
+import { hasLostManifest, LOST_MANIFEST } from '../../storage/stores/lost-manifest.ts';
 import { backupsFolder, backupsIn } from './backup/automatic.ts';
 
 /** Nothing can show that a person has made the lost changes again, so the notice ends by itself. */
@@ -80,6 +81,9 @@ export class DatabaseHealth {
   }
 
   async toJson(): Promise<DatabaseJson> {
+    // No read fails without the manifest, but the next start would, and then the app can't offer the recovery.
+    if (await hasLostManifest(this.#options.database.location)) this.#damaged(LOST_MANIFEST);
+
     const isDamaged = this.#damage !== undefined;
     const loss = this.loss?.isRestored ? null : this.loss;
     const backup = isDamaged ? await latestBackup(this.#options.data) : (loss?.backup ?? null);

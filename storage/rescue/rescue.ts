@@ -19,6 +19,7 @@ import type { FileWrite } from '../scanner/known-file.ts';
 import { damageBehind } from '../stores/database-damage.ts';
 import { decodeCue, decodeFile, ifReadable } from '../stores/file-rows.ts';
 import { readHouseRows } from '../stores/house-rows.ts';
+import { hasLostManifest } from '../stores/lost-manifest.ts';
 import { stateNames } from '../stores/network-states.ts';
 import { blocksOfTable, type Row, rowsOfLog, rowsOfTable } from './level-files.ts';
 
@@ -42,6 +43,8 @@ const contentsOf = (path: string): Promise<Buffer> =>
   readFile(path).catch((error: unknown) => (codeOf(error) === 'EIO' ? Buffer.alloc(0) : Promise.reject(error)));
 
 export async function isDamaged(database: Database): Promise<boolean> {
+  if (await hasLostManifest(database.location)) return true;
+
   const tables = (database as Database & { getProperty(name: string): string }).getProperty('leveldb.sstables');
   for (const [, number = ''] of tables.matchAll(/^ (\d+):/gm)) {
     // A compaction may have deleted the table since it was listed.

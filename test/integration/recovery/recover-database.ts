@@ -1,5 +1,5 @@
 // `restore --database` recovers from damaged LevelDB files, and neither revives nor exposes anything.
-import { cp, readdir, rename, rm } from 'node:fs/promises';
+import { cp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
@@ -319,4 +319,33 @@ t.test('damaged songs can still be repaired after a recovery, whether or not the
   t.strictSame(await musicOn(disk), good);
   await after.run('verify', '--repair');
   t.has(await hashesIn(attic.music), good);
+});
+
+const manifestOf = async ({ data }: Home): Promise<string> =>
+  join(data, 'db', (await readFile(join(data, 'db', 'CURRENT'), 'utf8')).trim());
+
+for (const [how, lose] of Object.entries({
+  'is deleted': async (attic: Home) => rm(await manifestOf(attic)),
+  'has another name': ({ data }: Home) => writeFile(join(data, 'db', 'CURRENT'), 'MANIFEST-999999\n'),
+}))
+  t.test(`a database whose manifest ${how} is recovered`, async (t) => {
+    const attic = await withBackup(t);
+    await attic.api.act('playlists', { name: 'New' });
+    await attic.peer.stop();
+    await lose(attic);
+
+    await t.rejects(computer(t, 'attic', attic), { message: /manifest is missing.*restore --database/ });
+    t.match(await recover(attic), { code: 0 });
+    t.strictSame(await playlistsOn(await computer(t, 'attic', attic)), ['Deleted', 'Kept', 'New']);
+  });
+
+t.test('the app offers the recovery if the manifest is lost while the peer is running', async (t) => {
+  const attic = await withBackup(t);
+  await attic.api.act('playlists', { name: 'New' });
+  await rm(await manifestOf(attic));
+
+  t.match(await attic.api.get('status'), { database: { damaged: true } });
+  t.match(await attic.api.post('database/recover', {}), { state: 'restarting' });
+  await attic.peer.stop();
+  t.strictSame(await playlistsOn(await computer(t, 'attic', attic)), ['Deleted', 'Kept', 'New']);
 });

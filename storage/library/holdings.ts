@@ -116,8 +116,8 @@ export class Holdings {
     return (this.forgotten = forgotten);
   }
 
-  /** Drops a forgotten computer's files of a song that its replacement has stopped sharing. Their copies would otherwise
-   *  keep the song in the library. */
+  /** Drops a forgotten computer's files of a song that its replacement has stopped sharing. Their copies would
+   *  otherwise keep the song in the library. */
   #withoutReplaced(holdings: Holding[]): Holding[] {
     if (!holdings.some(({ forgotten }) => forgotten)) return holdings;
     const stopped = holdings.filter(({ description }) => description.isLeftOut).map(({ origin }) => origin);

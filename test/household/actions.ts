@@ -15,6 +15,7 @@ import { SLOW_WRITE_ACTIONS } from './actions/slow-writes.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
 import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
+import { UNSHARING_ACTIONS } from './actions/unsharing.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { VANISHING_FILE_ACTIONS } from './actions/vanishing-files.ts';
 import { VISITOR_ACTIONS } from './actions/visitors.ts';
@@ -159,6 +160,7 @@ export const ACTIONS: Actions = {
   ...SHARING_ACTIONS,
   ...SLOW_WRITE_ACTIONS,
   ...VANISHING_FILE_ACTIONS,
+  ...UNSHARING_ACTIONS,
   ...PRIVACY_ACTIONS,
   ...TRAVEL_ACTIONS,
 };

@@ -159,6 +159,7 @@ const BACKUP_MUTANTS: readonly Mutant[] = [
 ];
 
 const LOSS_MUTANTS: readonly Mutant[] = [
+  fault('unshared-song-is-sent', ['stopSharing']),
   {
     name: 'deletion-needs-no-evidence',
     why: "A dead disk's songs count as deleted once the music folder has other files.",

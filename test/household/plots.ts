@@ -201,9 +201,9 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 6,
     hurryChance: 0.15,
-    scenes: [DEAD_DISK, VISITOR, ['unplugLinkedFiles']],
+    scenes: [DEAD_DISK, VISITOR, ['unplugLinkedFiles'], ['stopSharing']],
     ending: ['switchOn', 'plugBackupDiskIn', 'passMonth', 'restoreComputer', 'playEverything'],
-    rules: ['loss'],
+    rules: ['loss', 'privacy'],
   },
   privacy: {
     actions: PRIVACY_ACTIONS,

@@ -4,6 +4,7 @@
 // song's days in the trash, as its copies may. It ends when any computer shares the song again.
 import { PeerError } from '../../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
 import type { StoredSongs } from '../../../storage/backup-disk/stored-songs.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
@@ -20,7 +21,6 @@ import {
   parseEdgeParams,
   parsePayloadParams,
 } from '../../sharing/requests.ts';
-import type { CopiedFile } from '../names/messages.ts';
 import { formerSharersIn } from './deleted-song.ts';
 import { readDeletionRecords } from './stored-deletions.ts';
 
@@ -47,7 +47,11 @@ export class WithheldSongs {
   }
 
   /** Leaves out the names of files that other computers have stopped sharing, even if someone still shares the song. */
-  async namesFor(asker: PeerId, copied: CopiedFile, names: readonly FileName[]): Promise<readonly FileName[]> {
+  async namesFor(
+    asker: PeerId,
+    copied: Pick<FileDescription, 'file' | 'payload'>,
+    names: readonly FileName[],
+  ): Promise<readonly FileName[]> {
     const { catalog } = this.#options;
     if (await this.#isWithheld(copied.payload, asker)) return [];
 

@@ -2,22 +2,17 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { codeOf } from '../../../lib/errors.ts';
-import { idToBytes } from '../../../lib/ids.ts';
-import { companionsOf } from '../../../lib/music/sidecars.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { squarePng } from '../../../lib/pictures/png.ts';
-import { NAME_REQUESTS } from '../../../peer/copies/names/messages.ts';
-import { chunkParams, companionParams, edgeParams, manifestParams } from '../../../peer/sharing/requests.ts';
-import { callsTo } from '../../../peer/transport/requests/declared.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { partsSent } from '../../fixtures/clients/song-parts.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, TENTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { type Home, home, songsOf } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
 
 const EVERYTHING = ['manifest', 'chunk', 'edge', 'thumbnail', 'companion', 'companion', 'names'];
 const WITHOUT_THUMBNAIL = EVERYTHING.filter((part) => part !== 'thumbnail');
@@ -42,8 +37,8 @@ async function sharedMemo(t: Test, { isOnDisk = false } = {}) {
   await settled(laptop, hall);
 
   const { catalog } = await hall.peer.core.session();
-  const [{ id } = { id: '' }] = await songsOf(hall.peer);
-  const [file] = (await catalog.holdingsOf(id as never)).map(({ description }) => description);
+  const [id] = (await songsOf(hall.peer)).map((song) => song.id as SongId);
+  const [file] = (await catalog.holdingsOf(id as SongId)).map(({ description }) => description);
   return { laptop, hall, folder, file: file as FileDescription };
 }
 
@@ -56,32 +51,8 @@ async function stopSharing(owner: Computer, hall: Computer): Promise<void> {
   await settled(owner, hall);
 }
 
-/** Asks for each part of a file, as a computer of any release does. @returns the parts that were sent */
-async function partsSent(from: Computer, to: Computer, description: FileDescription): Promise<string[]> {
-  const { song, file, payload, details } = description;
-  const { neighbours, members } = await to.peer.core.session();
-  const { value: link } = await until(
-    'they are connected',
-    () => neighbours.paths.chunkLink(from.peer.core.id),
-    Boolean,
-  );
-  const requests: (readonly [string, unknown])[] = [
-    ['manifest', manifestParams(payload, 0)],
-    ['chunk', chunkParams(payload, 0, 'background')],
-    ['edge', edgeParams(file, 'prefix', 0)],
-    ['thumbnail', [idToBytes(details.cover?.id as string), idToBytes(song), 64, false, 0]],
-    ...companionsOf(details).map((id) => ['companion', companionParams(id, file, 0)] as const),
-  ];
-
-  const sent: string[] = [];
-  const unlessRefused = (expected: string) => (error: unknown) => codeOf(error) !== expected && Promise.reject(error);
-  for (const [method, params] of requests)
-    if (await link?.requestBytes(method, params).catch(unlessRefused('NOT_FOUND'))) sent.push(method);
-
-  const asking = callsTo(from.peer.core.id, NAME_REQUESTS, members)['stored-names']({ payload, file });
-  const names = await asking.catch(unlessRefused('EXISTS'));
-  return names && names.length > 0 ? [...sent, 'names'] : sent;
-}
+const sent = (from: Computer, to: Computer, file: FileDescription): Promise<string[]> =>
+  partsSent({ from: from.peer, to: to.peer }, file);
 
 for (const isOnDisk of [false, true])
   t.test(`a ${isOnDisk ? 'backup disk' : 'copy'} is only sent to the computer that stopped sharing`, async (t) => {
@@ -91,9 +62,9 @@ for (const isOnDisk of [false, true])
     const visitor = await computer(t, 'visitor');
     await settled(laptop, hall, visitor);
 
-    t.strictSame(await partsSent(hall, visitor, file), []);
-    t.strictSame(await partsSent(laptop, visitor, file), []);
-    t.strictSame(await partsSent(hall, laptop, file), WITHOUT_THUMBNAIL);
+    t.strictSame(await sent(hall, visitor, file), []);
+    t.strictSame(await sent(laptop, visitor, file), []);
+    t.strictSame(await sent(hall, laptop, file), WITHOUT_THUMBNAIL);
 
     t.strictSame(await titlesInTrash(visitor), []);
     const elsewhere = (await home(t)).music;
@@ -107,7 +78,7 @@ for (const isOnDisk of [false, true])
     await laptop.run('folders', 'add', laptop.music);
     await hall.api.album('Memos', 1);
     await laptop.peer.stop();
-    t.strictSame(...(await eventually(() => partsSent(hall, visitor, file), EVERYTHING)), 'it is shared again');
+    t.strictSame(...(await eventually(() => sent(hall, visitor, file), EVERYTHING)), 'it is shared again');
   });
 
 t.test("without the computer's login, nothing lists or plays it, and nobody puts it back", async (t) => {
@@ -150,7 +121,7 @@ t.test('an ignore file withholds a song too, while a deleted one is sent', async
   await writeFile(join(folder, '.nomedia'), '');
   await laptop.api.post('folders/rescan', {});
   await eventually(() => titlesInTrash(hall), ['Diary']);
-  t.strictSame(await partsSent(hall, visitor, file), []);
+  t.strictSame(await sent(hall, visitor, file), []);
 
   await rm(join(folder, '.nomedia'));
   await laptop.api.post('folders/rescan', {});
@@ -158,7 +129,7 @@ t.test('an ignore file withholds a song too, while a deleted one is sent', async
   await rm(join(folder, 'Diary.flac'));
   await eventually(() => titlesInTrash(visitor), ['Diary']);
   await settled(laptop, hall, visitor);
-  t.strictSame(await partsSent(hall, visitor, file), WITHOUT_THUMBNAIL);
+  t.strictSame(await sent(hall, visitor, file), WITHOUT_THUMBNAIL);
 });
 
 t.test('a song that another computer still shares is sent, but without the names of the withdrawn file', async (t) => {
@@ -174,7 +145,7 @@ t.test('a song that another computer still shares is sent, but without the names
   await laptop.run('folders', 'remove', laptop.music);
   await eventually(owners, 1);
   await settled(laptop, hall, attic, visitor);
-  t.strictSame(await partsSent(hall, visitor, file), EVERYTHING.slice(0, -1));
+  t.strictSame(await sent(hall, visitor, file), EVERYTHING.slice(0, -1));
 });
 
 t.test('a computer that has replaced another can stop sharing its songs', async (t) => {
@@ -190,8 +161,8 @@ t.test('a computer that has replaced another can stop sharing its songs', async 
   await stopSharing(fresh, hall);
   const visitor = await computer(t, 'visitor');
   t.strictSame(await songsOf(hall.peer), []);
-  t.strictSame(await partsSent(hall, visitor, file), []);
-  t.strictSame(await partsSent(hall, fresh, file), WITHOUT_THUMBNAIL);
+  t.strictSame(await sent(hall, visitor, file), []);
+  t.strictSame(await sent(hall, fresh, file), WITHOUT_THUMBNAIL);
 
   await fresh.run('folders', 'add', fresh.music);
   await hall.api.album('Memos', 1);

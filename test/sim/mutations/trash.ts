@@ -1,9 +1,16 @@
-// Faults that would make emptying part of the trash, or undoing an upload, delete more than was asked for.
+// Faults that would make emptying part of the trash, or undoing an upload, delete more than was asked for, or that
+// would pass on what is no longer shared.
 import type { Mutation } from '../mutation.ts';
 
 const trace = { file: 'recovery/empty-trash', claim: 'search terms empty only the songs that match' };
 
 export const TRASH_FAULTS: readonly Mutation[] = [
+  {
+    name: 'unshared-song-is-sent',
+    why: 'Any computer gets the copies of a song that is no longer shared.',
+    patches: [{ file: 'peer/copies/trash/withheld-songs.ts', find: '!sharers.includes(asker)', replace: 'false' }],
+    trace: { file: 'recovery/withheld-songs', claim: 'a copy is only sent to the computer that stopped sharing' },
+  },
   {
     name: 'partial-emptying-writes-time',
     why: 'Emptying part of the trash is recorded as emptying all of it.',

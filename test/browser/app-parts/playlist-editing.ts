@@ -126,8 +126,11 @@ appTest('adding, moving, renaming and restoring change only what was meant', asy
   await asMachine(peer, `/api${new URL(address).pathname}/delete`, { profile: 'Anna' });
   await page.goto(`${peer.httpUrl}/playlists`);
   await page.getByRole('button', { name: 'Deleted playlists' }).click();
-  await button('Put back Sun').click();
+  const restores: string[] = [];
+  page.on('request', (request) => request.url().endsWith('/restore') && restores.push(request.url()));
+  await button('Put back Sun').evaluate((element: { click(): void }) => [element.click(), element.click()]);
   await has('Seven Spoons', 'Kettle', 'Blue Plates', 'Kettle');
+  t.equal(restores.length, 1, 'a second tap asks for nothing');
   const restored = page.url();
   await page.goto(address);
   await t.resolves(page.waitForURL(restored), 'the old address leads to the restored playlist');

@@ -43,8 +43,10 @@ function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): s
 const scanningText = (): string => `New songs appear as they are scanned; to see the progress, ${runHere('status')}`;
 
 async function offerLostSongs(client: Client): Promise<void> {
-  for (const { label, songs } of await client.api('GET /api/folders/lost'))
-    print(['', ...lostSongsLines({ path: label, songs, canRestore: true })].join('\n'));
+  for (const { label, songs } of await client.api('GET /api/folders/lost')) {
+    const { peer: computer } = await client.status();
+    print(['', ...lostSongsLines({ path: label, songs, canRestore: true, computer })].join('\n'));
+  }
 }
 
 export async function list(options: FolderOptions): Promise<void> {

@@ -40,7 +40,7 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
   await asked(options, (caller) =>
     caller.api('POST /api/forget', { body: { peer: computer.id, successor: successor?.id } }),
   );
-  const restore = commandFor(`restore --computer ${shortId(computer.id)} --to DIR --original-names`);
+  const restore = commandFor(`restore --computer ${shortId(computer.id)} --to DIR`);
   const needsRestore = computer.files > 0 && (await client.status()).copyOnly?.songs !== 0;
   const hint = needsRestore ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
   const outcome = computer.online

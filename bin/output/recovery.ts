@@ -25,7 +25,7 @@ export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['t
 export const wipedTagsText = (songs: number): string =>
   `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, ${runHere('restore --deleted')}`;
 
-const RESTORE_COPIES = 'restore --copy-only --to DIR --original-names';
+const RESTORE_COPIES = 'restore --copy-only --to DIR';
 export const restoreCopiesCommand = (): string => commandFor(RESTORE_COPIES);
 export const restoreCopiesAdvice = (): string => runHere(RESTORE_COPIES);
 
@@ -92,12 +92,16 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
 }
 
 export function restoredText(restore: RestoreJson): string {
-  const { state, error, to, shared, songs, restored, existing, unverified, problems } = restore;
+  const { state, error, to, shared, songs, restored, existing, unverified, namesWithheld, problems } = restore;
   const lines = [
     `Restored ${(restored + existing).toLocaleString('en')} of ${plural(songs, 'song')} to ${printable(to)}`,
   ];
   if (existing > 0) lines[0] += ` (${existing.toLocaleString('en')} ${existing === 1 ? 'was' : 'were'} already there)`;
   if (unverified) lines.push(`Couldn't verify ${plural(unverified, 'file')} against the disk's index.`);
+  if (namesWithheld)
+    lines.push(
+      `Named ${plural(namesWithheld, 'file')} from the tags, because the computer that has the originals is online.`,
+    );
   if (state !== 'done')
     lines.push(
       `${error === null ? 'Cancelled' : `Stopped: ${printable(error)}`}. To continue, run this command again.`,

@@ -39,7 +39,7 @@ import {
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copy-obstacles.ts';
 import { newlyLeftOutText } from '../output/left-out.ts';
-import { lostSongsLines } from '../output/lost-songs.ts';
+import { type LostSongs, lostSongsLines } from '../output/lost-songs.ts';
 import { massDeletionText } from '../output/recovery.ts';
 import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
 
@@ -208,7 +208,7 @@ export async function peopleConsole(): Promise<Console> {
         case 'left-out':
           return warn(newlyLeftOutText(facts as { path: string; reason: string }));
         case 'lost-songs':
-          for (const line of lostSongsLines({ ...(facts as { songs: number; path: string }), canRestore: true })) warn(line);
+          for (const line of lostSongsLines({ ...(facts as Omit<LostSongs, 'canRestore'>), canRestore: true })) warn(line);
           return;
         case 'shortfall':
           for (const line of shortfallLines(facts as unknown as ShortfallJson, { peer: self, members: [] })) warn(line);

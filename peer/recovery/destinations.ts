@@ -9,6 +9,8 @@ export interface Destination {
   readonly root: string;
   /** Without one, the song is named after its tags. */
   readonly name?: FileName;
+  /** Whether it has no name because that isn't passed on (../copies/names/disclosure.ts). */
+  readonly isWithheld?: boolean;
 }
 
 /** Puts the music folder's name before the paths, if it was stored. */

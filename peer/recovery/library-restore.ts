@@ -1,7 +1,7 @@
 // The library as the source of a restore: fetches the planned files from their copies.
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { codeOf } from '../../lib/errors.ts';
-import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { Backup } from '../../storage/backup-disk/backup.ts';
@@ -49,10 +49,12 @@ interface Task extends Place {
 export const counted = ({ audio, bytes }: PlannedFile): CountedFile => ({ song: audio, bytes, isSong: true });
 
 export class LibraryRestore implements RestoreSource {
-  readonly summary: RestoreSource['summary'];
   readonly folders: readonly string[];
   readonly problems = new Problems();
   readonly #options: LibraryRestoreOptions;
+  readonly #totals: ReturnType<typeof totalsOf>;
+  /** The files that were named after their tags, because their stored names are withheld. */
+  readonly #namesWithheld = new Set<FileId>();
   readonly #targets = new Map<string, NamedFolder>();
   /** Paths are chosen one at a time, so that a repeated restore numbers files with one name in the same way. */
   readonly #placing = new SerialQueue();
@@ -64,7 +66,13 @@ export class LibraryRestore implements RestoreSource {
   constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
     this.#options = options;
     this.folders = folders;
-    this.summary = { to: options.to, shared: options.isShared, ...totalsOf(options.plan.files.map(counted)) };
+    this.#totals = totalsOf(options.plan.files.map(counted));
+  }
+
+  get summary(): RestoreSource['summary'] {
+    const { to, isShared } = this.#options;
+    const namesWithheld = this.#namesWithheld.size;
+    return { to, shared: isShared, ...this.#totals, ...(namesWithheld > 0 && { namesWithheld }) };
   }
 
   async list(signal: AbortSignal): Promise<RestoreFile[][]> {
@@ -164,7 +172,7 @@ export class LibraryRestore implements RestoreSource {
     }
   }
 
-  async #write(task: Task, readers: Readers, { root, name }: Destination): Promise<Place | undefined> {
+  async #write(task: Task, readers: Readers, { root, name, isWithheld }: Destination): Promise<Place | undefined> {
     const { source, signal } = task;
     const { description: file, planned } = source;
     const { changedMs } = name ?? file.details;
@@ -186,6 +194,7 @@ export class LibraryRestore implements RestoreSource {
     if (!place) return undefined;
 
     if (place.exists) await putSidecars(place.path);
+    if (isWithheld) this.#namesWithheld.add(planned.file);
     if (file.file !== planned.file) this.problems.add(place.path, 'other-tags');
     return place;
   }

@@ -26,7 +26,10 @@ export interface RestoreFile extends CountedFile {
 
 export interface RestoreSource {
   /** Its `songs` and `bytes` are only used until the files are listed. */
-  readonly summary: Pick<RestoreJson, 'to' | 'shared' | 'songs' | 'bytes' | 'extraFiles' | 'unverified'>;
+  readonly summary: Pick<
+    RestoreJson,
+    'to' | 'shared' | 'songs' | 'bytes' | 'extraFiles' | 'unverified' | 'namesWithheld'
+  >;
   /** The folders whose disks may hang. */
   readonly folders: readonly string[];
   readonly problems: Problems;

@@ -1,8 +1,8 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
 //
 // A request with `from` reads a backup disk. Any other is served from the library's copies, and restores the trash, the
-// songs of one computer, or the songs that exist only as copies. It writes into the folder `to`, or with `inPlace` back
-// into the music folders.
+// songs of one computer or of one of this computer's folders, or the songs that exist only as copies. It writes into
+// the folder `to`, or with `inPlace` back into the music folders.
 import { runHere, say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { RestoreJson, RestorePreviewJson, RestoreRequest } from '../../lib/api/recovery.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -19,11 +19,13 @@ import { statfs } from '../../storage/gate/fs.ts';
 import { lookUpRealPath } from '../../storage/gate/look-up.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
+import type { LostPlace } from '../../storage/scanner/scanner.ts';
+import { areNamesWithheld, namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
 import { type Need, needIn } from './need.ts';
 import { counted, LibraryRestore, type LibraryRestoreOptions } from './library-restore.ts';
+import { filesLostFrom } from './lost-files.ts';
 import { Nesting } from './nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
@@ -50,7 +52,7 @@ export interface RestoreOptions {
     readonly backupDisks: { readonly connected: readonly { readonly root: string; readonly backup: Backup }[] };
     readonly members: { readonly isOnline: (peer: PeerId) => boolean };
     readonly sharing: Readers;
-    readonly storedNames: Pick<StoredNames, 'find'>;
+    readonly storedNames: Pick<StoredNames, 'find' | 'own'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'songsIn'>;
   }>;
   readonly openDisk: (request: FromDisk, need?: Need) => Promise<RestoreSource>;
@@ -63,7 +65,8 @@ export interface RestoreOptions {
   readonly isCopiesDiskMissing: () => Promise<boolean>;
   /** The files in the caches of previous networks that this library lacks. */
   readonly leftBehind: (library: Library) => readonly StoredFile[];
-  readonly files: Pick<FileStore, 'pathsOfFile'>;
+  readonly files: Pick<FileStore, 'below' | 'get' | 'pathsOfFile' | 'removed'>;
+  readonly lostPlaces: () => readonly LostPlace[];
   readonly nameOf: (peer: PeerId) => string;
   readonly notes: PartialNotes;
   /** Called when a restore into a music folder has ended. */
@@ -76,11 +79,13 @@ export interface RestoreOptions {
 type Target = Pick<LibraryRestoreOptions, 'to' | 'isShared' | 'destinationsOf'>;
 
 function checkRequest(request: RestoreRequest): void {
-  const { to, inPlace, from, house, withDeleted, onlyMissing, machine, songs, copyOnly } = request;
+  const { to, inPlace, from, house, withDeleted, onlyMissing, machine, songs, copyOnly, lostFrom } = request;
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
   if ((to === undefined) !== (inPlace === true)) fail('specify either to or inPlace');
+  if (lostFrom !== undefined && (inPlace || from !== undefined || machine || songs || copyOnly))
+    fail('lostFrom takes no inPlace, from, computer, songs or copyOnly');
   if (inPlace && (from !== undefined || machine || copyOnly)) fail('inPlace only works for songs in the trash');
   if (from !== undefined && (machine || songs || copyOnly)) fail('from takes no computer, songs or copyOnly');
   if (from === undefined && (house !== undefined || withDeleted)) fail('house and withDeleted only work with from');
@@ -168,7 +173,7 @@ export class Restore {
       throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
     });
     const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
-    await checkPutBack(options);
+    await checkPutBack(options, this.#options.files);
 
     const unlisted = songs.filter((song) => !listed.has(song) && !library.entry(song)?.exists).length;
     return async () => {
@@ -194,12 +199,16 @@ export class Restore {
 
   async #targetInFolder(
     typed: string,
-    { originalNames, machine = this.#options.self() }: RestoreRequest,
+    { originalNames, lostFrom, machine = this.#options.self() }: RestoreRequest,
   ): Promise<Target> {
     const to = await writableFolder(typed);
     const realPath = (await lookUpRealPath(to)) ?? to;
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
-      const names = await this.#namesOf(source);
+      const names = await this.#namesOf(source, { isLostHere: lostFrom !== undefined }).catch((error: unknown) => {
+        if (originalNames || !areNamesWithheld(error)) throw error;
+        return 'withheld' as const;
+      });
+      if (names === 'withheld') return [{ root: to, isWithheld: true }];
       if (!names) return undefined;
 
       // Only one computer's names are used: the chosen computer's if it has any, and otherwise the first one's.
@@ -211,7 +220,7 @@ export class Restore {
     return {
       to,
       isShared: await isSharedIn(to, this.#options.musicFolders()),
-      ...(originalNames && { destinationsOf }),
+      ...(originalNames !== false && { destinationsOf }),
     };
   }
 
@@ -229,7 +238,7 @@ export class Restore {
     const self = this.#options.self();
     const roots = await this.#presentRoots();
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
-      const names = await this.#namesOf(source, roots);
+      const names = await this.#namesOf(source, { roots });
       const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);
       const wasHere = holdings.some(({ origin }) => origin === self);
       return names && destinationsInPlace(names, { self, roots, wasHere });
@@ -237,15 +246,19 @@ export class Restore {
     return { to: roots.join(', '), isShared: true, destinationsOf };
   }
 
-  /** A file's original paths, without the extra folders that release 0.6 may have nested it in. */
+  /** A file's original paths, without the extra folders that release 0.6 may have nested it in.
+   *  @param options.isLostHere the scanner still knows its paths, while a copy may only have another computer's */
   async #namesOf(
-    { description, providers, cache }: Source,
-    roots?: readonly string[],
+    { description, planned, providers, cache }: Source,
+    { roots, isLostHere }: { readonly roots?: readonly string[]; readonly isLostHere?: boolean },
   ): Promise<readonly FileName[] | undefined> {
     const { storedNames, backupDisks } = await this.#options.session();
-    const names = await (cache === undefined
-      ? storedNames.find(description, providers)
-      : namesInCache(cache, description));
+    const find = (): Promise<readonly FileName[] | undefined> => {
+      if (isLostHere) return storedNames.own.of(planned.file);
+      return cache === undefined ? storedNames.find(description, providers) : namesInCache(cache, description);
+    };
+
+    const names = await find();
     const nesting = await Nesting.on(...backupDisks.connected.map(({ root }) => root));
     return names && nesting.trueNames(names, roots);
   }
@@ -291,7 +304,7 @@ export class Restore {
   }
 
   /** Chooses the files for a restore from the library's copies. @throws PeerError BAD_USAGE, or NOT_FOUND for none */
-  async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {
+  async #plan({ machine, songs, copyOnly, lostFrom }: RestoreRequest): Promise<Plan> {
     const { session, self, leftBehind, isFolderMissing } = this.#options;
     if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');
     if (copyOnly && (machine || songs)) throw new PeerError('BAD_USAGE', 'copyOnly takes no computer or songs');
@@ -299,6 +312,12 @@ export class Restore {
     const { catalog, trash } = await session();
     await catalog.complete();
     const library = await catalog.library();
+
+    if (lostFrom !== undefined) {
+      const lost = await filesLostFrom(lostFrom, this.#options);
+      const plan = planForComputer(self(), library);
+      return { ...plan, files: plan.files.filter(({ file }) => lost.has(file)) };
+    }
 
     if (copyOnly) {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));

@@ -522,8 +522,9 @@ export class OwnMusic implements MachineMusic {
     this.#hasReportedLosses = true;
     await this.#scanner.allRead();
 
+    const computer = { id: (await this.#options.session()).replica.self };
     for (const { path, songs, isAway } of this.lostPlaces())
-      if (!isAway) this.#options.log('lost-songs', { path: displayPath(path), songs });
+      if (!isAway) this.#options.log('lost-songs', { path: displayPath(path), songs, computer });
   }
 
   async #announceChange(change: ScanChange): Promise<void> {

@@ -9,6 +9,8 @@ import { isOriginal, isReadError, type Original } from '../../../storage/files/v
 import type { Library } from '../../../storage/library/library.ts';
 import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
 import { Obstacle } from '../../recovery/outcome.ts';
+import { hasContentsOf } from '../../recovery/target-folder.ts';
+import { checkDisksOf, mountPointOf } from '../../recovery/unplugged-disks.ts';
 import { checkWritable } from '../../recovery/writable-folder.ts';
 import type { UploadContext } from './context.ts';
 import { statsOf } from './disk.ts';
@@ -18,7 +20,7 @@ type Music = UploadContext['music'];
 
 /** Checks that these files belong in music folders that are present and writable.
  *  @throws Obstacle, and the system's errors */
-export async function checkFoldersOf(paths: readonly string[], music: Music): Promise<void> {
+async function checkFoldersOf(paths: readonly string[], music: Music): Promise<void> {
   const roots = await music.presentRoots();
   const unreadable = music.unreadableFolders() ?? [];
   for (const [folder, path] of new Map(paths.map((path) => [dirname(path), path]))) {
@@ -26,6 +28,21 @@ export async function checkFoldersOf(paths: readonly string[], music: Music): Pr
     if (root === undefined || unreadable.some((each) => isBelow(path, each))) throw new Obstacle('folder-missing');
     await checkWritable(folder, { root });
   }
+}
+
+/** Checks that deleted files can return to their folders. @throws Obstacle, and the system's errors */
+export async function checkPlacesOf(files: readonly TrashFile[], { core, music }: UploadContext): Promise<void> {
+  const { holders } = await (await core.session()).catalog.library();
+  const places = files.map(({ json, audio, mountPoint }) => {
+    const record = audio && holders.deletedFilesOf(audio.song).find(({ file }) => file === audio.file);
+    return { path: json.storedAs as string, payload: record?.payload, mountPoint };
+  });
+
+  await checkDisksOf(places, music.files);
+  await checkFoldersOf(
+    places.map(({ path }) => path),
+    music,
+  );
 }
 
 /** Only a path at which the scanner knows that very file is accepted, so a request can't name anything else. */
@@ -39,6 +56,10 @@ async function scannedFileOf({ file: id, path }: ChosenFile, music: Music, libra
   return file;
 }
 
+function failedRead(error: unknown): never {
+  throw isReadError(error) ? new Obstacle('failed') : error;
+}
+
 /** Hashes the file as it is now, because a damaged one doesn't have the bytes that the scanner knows. */
 async function describe(file: Original): Promise<TrashFile> {
   const { path, description } = file;
@@ -47,11 +68,11 @@ async function describe(file: Original): Promise<TrashFile> {
   if (stats?.isSymbolicLink()) throw new Obstacle('link');
   if (!stats?.isFile() || !looksUntouched(file, { sizeBytes: stats.size, mtimeMs: stats.mtimeMs }))
     throw new Obstacle('changed');
-  if (file.ctimeMs > 0 && ctimeChange(file, stats) > 0) throw new Obstacle('changed');
 
-  const sha256 = await hashOfFile(pathOnDisk(path)).catch((error: unknown) => {
-    throw isReadError(error) ? new Obstacle('failed') : error;
-  });
+  // A later ctime may be a tag editor's only trace, but deleting another hard link of the file leaves that too.
+  const mayBeEdited = file.ctimeMs > 0 && ctimeChange(file, stats) > 0;
+  if (mayBeEdited && !(await hasContentsOf(path, description).catch(failedRead))) throw new Obstacle('changed');
+  const sha256 = await hashOfFile(pathOnDisk(path)).catch(failedRead);
 
   const { title, artist, album, albumArtist } = description.tags;
   return {
@@ -60,6 +81,7 @@ async function describe(file: Original): Promise<TrashFile> {
     trashId: randomId<SongId>(),
     sha256,
     bytes: stats.size,
+    mountPoint: await mountPointOf(dirname(path)),
     changedMs: Math.round(stats.mtimeMs),
   };
 }

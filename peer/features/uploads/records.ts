@@ -28,6 +28,8 @@ export interface TrashFile {
   /** The file's hash. An upload only records it for files that it added, and only since release 0.5. */
   readonly sha256?: string;
   readonly bytes?: number;
+  /** Where a deleted file's disk was mounted. Release 0.10 didn't record it. */
+  readonly mountPoint?: string | undefined;
   /** The modification time that the file had when it was removed. */
   readonly changedMs?: number;
   /** leaving: it has a verified copy, and is being removed. kept: it is in the trash. gone: it was deleted for good. */

@@ -14,7 +14,7 @@ import { lstat, unlink } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { done, Obstacle, type Outcome } from '../../recovery/outcome.ts';
 import { checkWritable, isSharedIn } from '../../recovery/writable-folder.ts';
-import { checkFoldersOf, isAsPlanned, planDeletion } from './deletion-plan.ts';
+import { checkPlacesOf, isAsPlanned, planDeletion } from './deletion-plan.ts';
 import { problemOf } from './disk.ts';
 import type { UploadContext } from './context.ts';
 import type { Inbox } from './inbox.ts';
@@ -281,11 +281,7 @@ export class UndoneUploads {
   /** Checks that the music folder is present and shared, and that the files' folders are writable. */
   async #checkFolder(removal: Removal, files: readonly TrashFile[]): Promise<void> {
     const { music, musicFolders } = this.#options.context;
-    if (isDeletion(removal))
-      return checkFoldersOf(
-        files.map((file) => placeOf(removal, file)),
-        music,
-      );
+    if (isDeletion(removal)) return checkPlacesOf(files, this.#options.context);
 
     const { root } = removal;
     // The folder for uploads has a marker that shows its disk to be there, even if it has no music.

@@ -1,5 +1,5 @@
 // Undoing accidents, and finding space for copies, without a terminal.
-import { readFile, rename, rm, truncate } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, truncate } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
@@ -130,3 +130,35 @@ appTest('the monthly check is turned back on with a button', async (t, watch) =>
   await button.waitFor({ state: 'detached' });
   t.equal((await attic.api.get('storage')).verify, true);
 });
+
+appTest(
+  "Restore beside a folder's missing songs brings back their files, and says if it used tags",
+  async (t, watch) => {
+    const folders = await home(t);
+    await writeSong(folders, 'Rain');
+    const files = await hashesIn(folders.music);
+    const attic = await computer(t, 'attic', folders);
+    const hall = await computer(t, 'hall');
+    await protectedSongs(attic, 1);
+
+    await hall.api.post('restore', { machine: attic.peer.core.id, to: (await home(t)).music });
+    const other = await watch.visit(`${hall.peer.httpUrl}/restore`, { name: 'Ben', loginLink: hall.peer.loginLink() });
+    await other.getByText('Files were named after their tags').waitFor();
+
+    await rename(folders.music, `${folders.music}.dead`);
+    await mkdir(folders.music);
+    await attic.api.post('folders/rescan', {});
+    const page = await watch.visit(`${attic.peer.httpUrl}/house/this-computer#folders`, {
+      name: 'Ben',
+      loginLink: attic.peer.loginLink(),
+    });
+    await page.locator('.folder-list').getByRole('button', { name: 'Restore' }).click();
+    await page
+      .getByRole('dialog')
+      .getByText(/^1 song ·/)
+      .waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+    await page.getByText('Restored 1 of 1 song').waitFor();
+    t.strictSame(await hashesIn(folders.music), files);
+  },
+);

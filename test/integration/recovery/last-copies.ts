@@ -113,7 +113,7 @@ t.test('a computer that has left can be restarted and wiped, and its songs are o
 
   const hall = await monthLater(t, first, { cacheBytes: 0 });
   t.same(await titlesOn(hall), TITLES);
-  const advice = /4 songs have only copies, and no readable original file\n.*--copy-only --to DIR --original-names/;
+  const advice = /4 songs have only copies, and no readable original file\n.*--copy-only --to DIR/;
   t.match((await hall.run('status')).stdout, advice);
   await restoresAll(t, hall, originals);
   t.same(...(await eventually(async () => (await statusOf(hall)).copyOnly?.songs, 0)));
@@ -206,8 +206,7 @@ t.test('after a music disk is replaced with an empty one, restore says how to ge
   await before.peer.stop();
   await rm(album, { recursive: true });
   const attic = await computer(t, 'attic', folders);
-  const hint =
-    /A music folder on this computer is empty or missing.*restore --computer (\w+) --to DIR --original-names/;
+  const hint = /A music folder on this computer is empty or missing.*restore --computer (\w+) --to DIR/;
   t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 4, stderr: hint });
   const [, id = ''] = hint.exec((await attic.run('restore', '--deleted')).stdout) ?? [];
   await eventually(async () => (await statusOf(attic)).members.some(({ inSync }) => inSync), true);

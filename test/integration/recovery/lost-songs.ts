@@ -68,7 +68,10 @@ t.test('a new album on a new disk never makes the old songs count as deleted', a
     attic.events.filter(({ event }) => event === 'lost-songs'),
     [{ songs: 4 }],
   );
-  t.match((await attic.run('status')).stdout, /4 songs are missing.*restore --copy-only.*remove --missing/s);
+  t.match(
+    (await attic.run('status')).stdout,
+    /4 songs are missing.*restore --computer \w+ --to DIR.*remove --missing/s,
+  );
   for (const one of [attic, hall]) {
     const { stdout: safe } = await one.run('safe');
     t.strictSame(safe.match(/\d+ songs are missing from|can't read|unreadable/g), ['4 songs are missing from']);
@@ -195,7 +198,7 @@ t.test("removing a dead disk's folder keeps its songs, until they are given up",
   const { music, attic, hall } = await house(t);
   await rename(music, `${music}.dead`);
   const { stdout } = await attic.run('folders', 'remove', music);
-  t.match(stdout, /Stopped sharing.*4 songs are missing.*restore --copy-only.*remove --missing/s);
+  t.match(stdout, /Stopped sharing.*4 songs are missing.*restore --computer \w+ --to DIR.*remove --missing/s);
   await expectProblem(t, attic, 'lost-songs', { songs: 4, canRestore: true });
 
   t.match(await attic.run('folders', 'remove', music), { code: 4 }, 'a second removal gives nothing up either');
@@ -243,4 +246,56 @@ t.test('another song under the path of a lost one does not replace it', async (t
   await expectProblem(t, attic, 'lost-songs', { songs: 4 });
   await expectProblem(t, hall, 'lost-songs', { songs: 4 });
   t.strictSame(await trashOf(hall), []);
+});
+
+t.test("Restore beside a music folder brings back only that folder's songs, under their names", async (t) => {
+  const { music, files, attic, hall, replaceDisk } = await house(t);
+  const books = (await home(t)).music;
+  await album(books, 'Tales', ['Once']);
+  await attic.run('folders', 'add', books);
+  const flat = await home(t);
+  await album(flat.music, 'Loud', ['Drum']);
+  const flatmate = await computer(t, 'flatmate', flat);
+  await protectedSongs(attic, 6);
+  await settled(attic, hall, flatmate);
+  await flatmate.peer.stop();
+  t.match(await hall.run('forget', 'flatmate'), { code: 0 });
+
+  await replaceDisk();
+  await rename(books, `${books}.dead`);
+  await attic.api.post('folders/rescan', {});
+  await eventually(async () => (await lostOn(attic)).sort(), [1, 4]);
+  const { path } = (await attic.api.get('folders/lost')).find(({ songs }: { songs: number }) => songs === 4);
+  await t.rejects(attic.api.post('restore', { lostFrom: flat.music, to: music }), /no songs are missing/i);
+  await t.rejects(attic.api.post('restore', { lostFrom: path, copyOnly: true, to: music }), /lostFrom takes no/);
+
+  // The first time, the folder is empty and may only be unplugged. The second time, its songs are marked as lost.
+  t.match(await attic.api.post('restore/preview', { lostFrom: path, to: music }), { songs: 4 });
+  const fen = await album(music, 'Fen', ['Eel']);
+  await attic.api.post('folders/rescan', {});
+  await attic.api.album('Fen', 1);
+  await attic.api.post('restore', { lostFrom: path, to: music });
+  t.match(await attic.peer.core.restore.finished(), { songs: 4, restored: 4, problems: { length: 0 } });
+
+  await rm(fen, { recursive: true });
+  t.strictSame(await hashesIn(music), files);
+});
+
+t.test('a restore uses the stored names, or says that it used tags because they are withheld', async (t) => {
+  const { files, attic, hall } = await house(t);
+  const restore = async (...options: string[]) => {
+    const to = (await home(t)).music;
+    return { ...(await hall.run('restore', '--computer', 'attic', '--to', to, ...options)), files: await hashesIn(to) };
+  };
+
+  const online = await restore();
+  t.match(online, { code: 0, stdout: /Restored 4 of 4.*Named 4 files from the tags/s });
+  t.equal(online.files['Ida Marsh/Reeds/01 Heron.flac'], files['Reeds (flac)/Heron.flac']);
+  t.match(await restore('--original-names'), { code: 1, stdout: /Restored 0 of 4.*names are not passed on/s });
+
+  await attic.peer.stop();
+  await eventually(async () => (await hall.peer.core.session()).members.isOnline(attic.peer.core.id), false);
+  const offline = await restore();
+  t.notMatch(offline.stdout, /tags/);
+  t.strictSame(offline.files, files);
 });

@@ -33,7 +33,7 @@ t.test('restored books keep their order, and get the same names when they are re
     for (const path of paths) await rm(join(attic.music, path));
     await caughtUp(attic);
     await eventually(() => trashed(attic), paths.length);
-    t.match(await restore(attic.api, { to: attic.music }), { restored: paths.length });
+    t.match(await restore(attic.api, { to: attic.music, originalNames: false }), { restored: paths.length });
     await caughtUp(attic);
     t.strictSame(...(await eventually(() => ordersOn(attic.api), RIGHT_ORDERS)));
     return pathsIn(attic.music);
@@ -84,11 +84,15 @@ t.test('after an upgrade from 0.8, nothing is written twice or renamed', { skip:
   await caughtUp(hall, attic);
   t.strictSame(await inodesOn(disk), inodes, 'the backup disk has the same files');
 
-  t.match(await restore(hall.api, { machine, to }), { restored: 0, existing: songs });
+  t.match(await restore(hall.api, { machine, to, originalNames: false }), { restored: 0, existing: songs });
   t.strictSame(await hashesIn(to), restored);
 
   await rm(join(to, 'Ona Quill/Shore/01 Shore.flac'));
-  t.match(await restore(hall.api, { machine, to }), { restored: 1, existing: songs - 1 }, 'a gap hides no other file');
+  t.match(
+    await restore(hall.api, { machine, to, originalNames: false }),
+    { restored: 1, existing: songs - 1 },
+    'a gap hides no other file',
+  );
 });
 
 t.test('the tenth disc of a book is restored as the tenth', async (t) => {
@@ -100,7 +104,7 @@ t.test('the tenth disc of a book is restored as the tenth', async (t) => {
 
   await rm(join(attic.music, 'Winter/Part 10'), { recursive: true });
   await eventually(() => trashed(attic), 1);
-  await restore(attic.api, { to: attic.music });
+  await restore(attic.api, { to: attic.music, originalNames: false });
 
   const positions = (await attic.api.album('Winter', 2)).map(({ disc, track }) => `${disc}-${track}`);
   t.strictSame(positions, ['2-1', '10-1']);

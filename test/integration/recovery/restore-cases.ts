@@ -10,7 +10,7 @@ import { home } from '../../fixtures/whole-peer.ts';
 
 const ALBUM = { ...STANDARD, titles: ['String'] };
 const LATER = { ...STANDARD, album: 'Later', titles: ['Gust'] };
-const RESTORED = 'Windlass Club/Updraft/01 String.flac';
+const RESTORED = 'Updraft (flac)/String.flac';
 
 /** A computer with one protected song, and files beside it that are not music. */
 async function protectedAlbum(t: Test) {

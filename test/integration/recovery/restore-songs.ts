@@ -58,12 +58,7 @@ t.test('an album that was deleted by mistake comes back with its cover, lyrics a
   });
   await eventually(() => titlesOn(attic), ['Heron']);
   t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 0, stdout: /Restored 4 of 4 songs/ });
-  t.strictSame(await hashesIn(join(attic.music, 'Ida Marsh', 'Reeds')), {
-    ...Object.fromEntries(REEDS.titles.map((title, i) => [`0${i + 1} ${title}.flac`, before[`${title}.flac`]])),
-    '01 Heron.lrc': before['Heron.lrc'],
-    '02 Punt.txt': before['Punt.txt'],
-    'cover.png': before['folder.png'],
-  });
+  t.strictSame(await hashesIn(album), before);
   t.same(...(await eventually(() => titlesOn(hall), REEDS.titles.toSorted())));
   t.same(await trashOf(hall), []);
   t.same((await hall.peer.core.status()).trash, { songs: 0, onlyHere: 0, wipedTags: 0, massDeletion: null });
@@ -99,7 +94,7 @@ t.test('the trash holds encodings, and no moved or retagged files', async (t) =>
 
   const to = beside(hall, 'out');
   t.match(await hall.run('restore', '--deleted', '--to', to), { code: 0, stdout: /not one of your music folders/ });
-  t.ok(original.equals(await readFile(join(to, 'Ida Marsh', 'Reeds', '01 Heron.flac'))));
+  t.ok(original.equals(await readFile(join(to, 'Reeds (flac)', 'Heron.flac'))));
 });
 
 t.test('the trash survives a restart, expires after 30 days, and can be emptied for an offline computer', async (t) => {
@@ -158,23 +153,19 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
   t.match(await hall.run('safe', 'nas'), { code: 1, stdout: /^Can't tell .*\nnas is offline, so any music / });
   t.match(await hall.run('forget', 'nas'), { code: 0 });
   const to = beside(hall, 'out');
-  await mkdir(join(to, 'Windlass Club', 'Updraft'), { recursive: true });
-  await writeFile(join(to, 'Windlass Club', 'Updraft', '01 String.flac'), 'mine');
+  await mkdir(join(to, 'Updraft (flac)'), { recursive: true });
+  await writeFile(join(to, 'Updraft (flac)', 'String.flac'), 'mine');
   t.match(await hall.run('restore', '--computer', 'nas', '--to', to), { code: 0, stdout: /Restored 9 of 9 songs/ });
   const restored = await hashesIn(to);
   const audio = (hashes: Record<string, string>): string[] =>
     Object.entries(hashes)
-      .flatMap(([path, hash]) => (path.endsWith('.cue') || path.endsWith('Updraft/01 String.flac') ? [] : hash))
+      .flatMap(([path, hash]) => (path.endsWith('.cue') || path.endsWith('Updraft (flac)/String.flac') ? [] : hash))
       .sort();
   t.strictSame(audio(restored), audio(before));
-  t.equal(await readFile(join(to, 'Windlass Club', 'Updraft', '01 String.flac'), 'utf8'), 'mine');
-  t.hasProps(restored, [
-    'Windlass Club/Updraft/01 String (2).flac',
-    '_._/_CON/01 a_b_c_.ogg',
-    'Nora Feld/Harbour/Harbour.cue',
-  ]);
+  t.equal(await readFile(join(to, 'Updraft (flac)', 'String.flac'), 'utf8'), 'mine');
+  t.hasProps(restored, ['Updraft (flac)/String (2).flac', 'odd.ogg', 'image/CDImage.cue']);
 
-  await rm(join(to, 'Windlass Club', 'Updraft', '02 Gust.flac'));
+  await rm(join(to, 'Updraft (flac)', 'Gust.flac'));
   t.match(
     (await hall.run('restore', '--computer', 'nas', '--to', to)).stdout,
     /9 of 9 songs .* \(8 were already there\)/,
@@ -234,7 +225,7 @@ t.test(
     await computer(t, 'hall', hall);
     await eventually(async () => (await attic.api.get('trash')).withCopy, 1);
     t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 0, stdout: /Restored 1 of 1 song/ });
-    t.ok(before.equals(await readFile(join(attic.music, 'A', 'B', 'Before.flac'))));
+    t.ok(before.equals(await readFile(path)));
   },
 );
 

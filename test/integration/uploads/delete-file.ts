@@ -141,6 +141,24 @@ t.test('nothing is deleted unless all the files can be', ON_LINUX, async (t) => 
   t.match(await remove(nas, [two]), stoppedBy('changed'));
 });
 
+t.test('a second hard link is deleted too, unless its bytes were changed in secret', ON_LINUX, async (t) => {
+  const folders = await homeWith(t, { 'a/One.flac': song('One'), 'b/Two.flac': song('Two'), 'c/notes.txt': '' });
+  const { music } = folders;
+  await fs.link(join(music, 'a/One.flac'), join(music, 'b/Hard.flac'));
+  await fs.link(join(music, 'b/Two.flac'), join(music, 'c/Outside.txt'));
+  const nas = await computer(t, 'nas', folders);
+  await waitForSongs(nas, 2);
+  const [first, second, edited] = await Promise.all(['One', 'Hard', 'Two'].map((name) => filesOf(nas, `${name}.flac`)));
+
+  t.match(await remove(nas, first ?? []), { state: 'done', songs: 1 });
+  t.match(await remove(nas, second ?? []), { state: 'done', songs: 1 });
+
+  const bytes = await fs.readFile(join(music, 'c/Outside.txt'));
+  await fs.writeFile(join(music, 'c/Outside.txt'), bytes.toString('latin1').replace('Two', 'Owt'), 'latin1');
+  await fs.utimes(join(music, 'c/Outside.txt'), WRITTEN_AT, WRITTEN_AT);
+  t.match(await remove(nas, edited ?? []), stoppedBy('changed'));
+});
+
 t.test('a book with a cue sheet is one file in the trash, and returns with its chapters', async (t) => {
   const book = { 'Gale.m4b': m4a({ seconds: 70 }), 'Gale.cue': bookSheet('Gale.m4b', ['Calm', 'Storm']) };
   const folders = await homeWith(t, book);

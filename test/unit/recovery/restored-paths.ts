@@ -14,8 +14,11 @@ t.test('paths from tags ignore case, and a song without a copy keeps its number'
   await put((await add('c.mp3', 'three')).chunks, '');
   await add('d.mp3', 'four');
   await add('e.mp3', 'five', { artist: '..', album: 'CON', title: 'a/b', disc: 2 });
-  t.match(await restore(), { restored: 4, problems: [{ path: /01 Heron \(\d\).mp3$/, reason: 'no-copy' }] });
-  t.match(await restore(), { restored: 0, existing: 4 });
+  t.match(await restore({ originalNames: false }), {
+    restored: 4,
+    problems: [{ path: /01 Heron \(\d\).mp3$/, reason: 'no-copy' }],
+  });
+  t.match(await restore({ originalNames: false }), { restored: 0, existing: 4 });
   const ignoresCase = (await readdir(join(to, 'IDA')).catch(() => [])).length > 0;
   t.strictSame(await restored(), {
     'Ida/Reeds/01 Heron.mp3': 'mine',
@@ -31,7 +34,7 @@ t.test('paths from tags follow a linked folder, but stored paths do not', async 
   for (const folder of [to, join(base, 'linked')]) await mkdir(folder);
   await symlink(join(base, 'linked'), join(to, 'Ida'), 'junction');
   await add('Ida/stored.mp3', 'one');
-  await restore();
+  await restore({ originalNames: false });
   await restore({ originalNames: true });
   t.match(await restore({ originalNames: true }), { existing: 1 });
   t.strictSame(await readdir(join(base, 'linked/Reeds')), ['01 Heron.mp3']);

@@ -69,8 +69,8 @@ export const recovery = {
 
   restoreTitle: (what: string): string => `Restore ${what}`,
   folder: (computer: string): string => `Folder on ${computer}`,
-  folderMore: 'Songs are saved as Artist/Album/Title. Existing files are never overwritten.',
-  originalNamesMore: 'Files keep their original names and subfolders. Existing files are never overwritten.',
+  namesWithheld: 'Files were named after their tags, because the computer that has the originals is online.',
+  folderMore: 'Files keep their original names and subfolders. Existing files are never overwritten.',
   running: 'Restoring…',
   progress: (done: number, total: string): string => `${number(done)} of ${total}`,
   timeLeft: (seconds: number): string => `About ${common.length(seconds * 1_000)} left.`,

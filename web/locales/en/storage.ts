@@ -104,7 +104,6 @@ export const folders = {
   lost: (songs: number): string => `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} missing`,
   lostMore: 'Missing songs stay in your library, and their copies are kept.',
   restoreLost: 'Restore',
-  allCopyOnly: 'all songs that exist only as copies',
   trashLost: 'Move to trash',
   trashLostTitle: 'Move the missing songs to the trash?',
   trashLostMore: (folder: string): string =>

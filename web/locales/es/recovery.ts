@@ -72,8 +72,9 @@ export const recovery: Texts['recovery'] = {
 
   restoreTitle: (what) => `Restaurar ${what}`,
   folder: (computer) => `Carpeta en ${computer}`,
-  folderMore: 'Las canciones se guardan como Artista/Álbum/Título. Nunca se sobrescribe ningún archivo.',
-  originalNamesMore: 'Los archivos conservan su nombre y sus subcarpetas. Nunca se sobrescribe ningún archivo.',
+  namesWithheld:
+    'Los archivos se han nombrado según sus etiquetas, porque el ordenador con los originales está conectado.',
+  folderMore: 'Los archivos conservan su nombre y sus subcarpetas. Nunca se sobrescribe ningún archivo.',
   running: 'Restaurando…',
   progress: (done, total) => `${number(done)} de ${total}`,
   timeLeft: (seconds) => `Tiempo restante: ${common.length(seconds * 1_000)}.`,

@@ -110,7 +110,6 @@ export const folders: Texts['folders'] = {
   lost: (songs) => `${plural(songs, { one: 'Falta', other: 'Faltan' })} ${common.songs(songs)}`,
   lostMore: 'Las canciones que faltan siguen en tu biblioteca, y sus copias se conservan.',
   restoreLost: 'Restaurar',
-  allCopyOnly: 'todas las canciones que solo existen como copias',
   trashLost: 'Mover a la papelera',
   trashLostTitle: '¿Mover a la papelera las canciones que faltan?',
   trashLostMore: (folder) =>

@@ -11,9 +11,7 @@ import { askWhereToRestore } from '../../widgets/restore/restore.tsx';
 export function CopyOnlySongs(): VNode | null {
   const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
   if (songs + leftBehind === 0) return null;
-  // A retiring computer's file names aren't passed on while it is online.
-  const originalNames = !status.value?.members.some(({ leaving, state }) => leaving && state === 'alive');
-  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true, originalNames });
+  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
   return (
     <CollapsedSection id="copy-only" title={words.copyOnly} about={words.copyOnlyMore} isExpanded>
       {songs > 0 && <p>{words.withoutOriginal(songs)}</p>}

@@ -55,7 +55,7 @@ export const askWhereToRestore = (name: string, selection: TargetProps['selectio
     name,
     selection,
     folder: folder ?? null,
-    hint: selection.originalNames ? words.originalNamesMore : words.folderMore,
+    hint: words.folderMore,
     start: async (to) => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } })),
   });
 
@@ -129,6 +129,7 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           <b>{words.done(done, total, to)}</b>
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {unverified > 0 && <p>{words.unverified(unverified)}</p>}
+          {Boolean(restore.namesWithheld) && <p>{words.namesWithheld}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
           {inTableOrder(
             words.problems,

@@ -7,6 +7,7 @@ import { useQueryHere } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { askWhereToRestore } from '../restore/restore.tsx';
 
 const moveToTrash = ({ path, label }: LostSongsJson): void =>
@@ -23,9 +24,9 @@ export function LostSongs(): VNode | null {
   // Until the scan has ended, the songs may turn up in another folder.
   if (places.length === 0 || status.value?.catalog.scanning) return null;
 
-  const restorable = status.value?.copyOnly?.songs ?? 0;
-  const restore = ({ musicFolder }: LostSongsJson): void =>
-    askWhereToRestore(words.allCopyOnly, { copyOnly: true, originalNames: true }, musicFolder);
+  const mayRestore = Boolean(status.value?.copyOnly?.songs || status.value?.members.length);
+  const restore = ({ path, songs, musicFolder }: LostSongsJson): void =>
+    askWhereToRestore(common.songs(songs), { lostFrom: path }, musicFolder);
   return (
     <ul class="folder-list">
       {places.map((place) => (
@@ -36,7 +37,7 @@ export function LostSongs(): VNode | null {
             <span class="small soft">{words.lostMore}</span>
           </span>
           <span class="line wrap">
-            {restorable > 0 && (
+            {mayRestore && (
               <Button class="main" onClick={() => restore(place)}>
                 {words.restoreLost}
               </Button>

@@ -263,6 +263,7 @@ t.test("Restore beside a music folder brings back only that folder's songs, unde
 
   await replaceDisk();
   await rename(books, `${books}.dead`);
+  await mkdir(books);
   await attic.api.post('folders/rescan', {});
   await eventually(async () => (await lostOn(attic)).sort(), [1, 4]);
   const { path } = (await attic.api.get('folders/lost')).find(({ songs }: { songs: number }) => songs === 4);

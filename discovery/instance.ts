@@ -19,6 +19,8 @@ export interface Instance {
   readonly port: number;
   /** 0 when its HTTP is not served to the LAN. */
   readonly httpPort: number;
+  /** Whether it refuses browsers until it has joined its private house. */
+  readonly isClosed?: boolean;
 }
 
 /** A peer that somebody claims to be there: to be dialled, and believed only when it has proved who it is. */
@@ -57,6 +59,7 @@ const txtOf = (instance: Instance): Record<string, string> => ({
   net: cut(instance.network, TXT_BYTES_MAX - 'net='.length),
   http: String(instance.httpPort),
   peer: String(instance.port),
+  ...(instance.isClosed && { closed: '1' }),
 });
 
 type Records = ReturnType<Bonjour.Service['records']>;
@@ -106,6 +109,7 @@ export function instanceOf(service: Pick<Bonjour.Service, 'name' | 'port' | 'txt
     version: Number(txt['v']) || 0,
     port,
     httpPort,
+    ...(txt['closed'] === '1' && { isClosed: true }),
   };
 }
 

@@ -12,7 +12,7 @@ export type Notice = readonly string[];
 const STATES: Readonly<Record<JoiningJson['state'], string>> = {
   joined: 'joined',
   open: 'still open to everyone',
-  unseen: 'not joined yet',
+  unseen: 'not joined yet, and may be open to everyone',
 };
 
 const nameOf = ({ peer, name }: Pick<JoiningJson, 'peer' | 'name'>): string => printable(name || shortId(peer));
@@ -47,10 +47,11 @@ export function recognitionNotices(lan: LanJson): Notice[] {
 const quoted = (name: string): string => (/^[\w.-]+$/.test(name) ? name : `"${printable(name)}"`);
 
 function joiningNotice({ joining }: Detected<'still-open' | 'not-joined'>): Notice {
+  const stateOf = ({ state, closed }: JoiningJson): string => (closed ? 'closed until it joins' : STATES[state]);
   const row = (computer: JoiningJson): string =>
-    `  [${computer.state === 'joined' ? 'x' : ' '}] ${nameOf(computer)}: ${STATES[computer.state]}`;
+    `  [${computer.state === 'joined' ? 'x' : ' '}] ${nameOf(computer)}: ${stateOf(computer)}`;
   return [
-    'Not all of your computers are private yet. Each stays open, and may keep the shared web address, until it joins:',
+    'Not all of your computers have joined the private house yet:',
     ...joining.map(row),
     `To join, ${runOn('each of them', 'house join CODE')}`,
     `If you no longer have one of them, ${runHere('forget NAME')}`,
@@ -88,6 +89,12 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   exposed: ({ host }) => [
     `Anyone on the internet who can reach ${printable(host)} can listen and edit, because of --advertise.`,
     `To require a login, ${runHere('house close')}`,
+  ],
+  closed: ({ by }) => [
+    `${printable(by.name)} has made the house private, so this computer refuses browsers and music apps.`,
+    `To get the join code, ${runOn(printable(by.name), 'house show')}`,
+    `Then, on this computer, ${runHere('house join CODE')}`,
+    `To stay open instead, and ignore ${printable(by.name)} from now on, ${runHere('house open')}`,
   ],
   'private-nearby': ({ nearby }) => [
     `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,

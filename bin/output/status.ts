@@ -221,7 +221,7 @@ export function statusText(
     shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
     shown('version', printable(peer.version ?? 'unknown')),
     ...titled('', ...problems('computer')),
-    shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : modeText(status)}`),
+    shown('house', `${printable(network.name)}, ${network.open ? colors.yellow(network.closedBy ? 'closed' : 'open') : colors.green('private')}, ${network.away ? 'away from home' : modeText(status)}`),
     ...titled('', ...problems('house')),
     ...titled('remote', ...remoteLines(status, printed)),
     ...titled("can't reach", ...paragraphs('unreachable')),

@@ -260,7 +260,7 @@ export async function peopleConsole(): Promise<Console> {
       print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.core.name))}`);
       const heading = {
         plan: peer.plan,
-        house: { name: peer.networkName, isOpen: peer.core.open },
+        house: { name: peer.networkName, isOpen: peer.core.open, isClosed: peer.core.closer !== undefined },
         addresses,
         port: { number: peer.httpPort, defaultRefusal: peer.defaultPortRefusal },
         isFirstStart: peer.isFirstStart,

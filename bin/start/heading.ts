@@ -19,7 +19,7 @@ export interface Addresses {
 
 export interface Heading {
   readonly plan: StartPlan;
-  readonly house: { readonly name: string; readonly isOpen: boolean };
+  readonly house: { readonly name: string; readonly isOpen: boolean; readonly isClosed?: boolean };
   readonly addresses: Addresses;
   /** The web app's port, and why the default one was passed over, if it was. */
   readonly port: { readonly number: number; readonly defaultRefusal: PortRefusal | undefined };
@@ -72,11 +72,16 @@ function portLines({ number, defaultRefusal }: Heading['port']): Line[] {
   return [['port', `the web app is on ${number}, because ${refusalText(HTTP_PORT_DEFAULT, defaultRefusal)}`]];
 }
 
-export function headingLines(heading: Heading): Line[] {
-  const { name, isOpen } = heading.house;
-  const access = isOpen
+function accessText({ isOpen, isClosed }: Heading['house']): string {
+  if (isClosed) return 'closed until this computer joins the private house';
+  return isOpen
     ? `open to anyone on your home network; to make it private, ${runHere('house close')}`
     : `private; to see the join code, ${runHere('house show')}`;
+}
+
+export function headingLines(heading: Heading): Line[] {
+  const { name, isOpen } = heading.house;
+  const access = accessText(heading.house);
   const options = isOpen ? (name === 'home' ? '' : `--network ${name}`) : '--network-key -';
   const where = isClone ? 'in its clone of the repository' : inFolder ? 'in its spotify-peer folder' : 'on it';
   return [

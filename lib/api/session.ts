@@ -7,7 +7,7 @@ import { RANKS } from '../user-data/ranks.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 
-const RefusalReasonSchema = oneOf(['untrusted-lan', 'internet', 'tunnel']);
+const RefusalReasonSchema = oneOf(['untrusted-lan', 'internet', 'tunnel', 'closed']);
 export type RefusalReason = Infer<typeof RefusalReasonSchema>;
 
 const SessionSchema = object(
@@ -29,6 +29,14 @@ const SessionSchema = object(
     refused: {
       ...RefusalReasonSchema,
       description: 'Why the open network is not open to this client; absent if it is',
+    },
+    closed: {
+      ...object({ computer: text, by: text }),
+      description: "If `refused` is closed: this computer's name, and that of the one that made the network private",
+    },
+    needsPerson: {
+      ...flag,
+      description: 'True if this browser has joined the computer to a private network, and nobody has logged in yet',
     },
     networkTags: array(text, { description: 'Two computers are in one network if they have one of these in common' }),
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },

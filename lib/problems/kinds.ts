@@ -27,6 +27,7 @@ export const KINDS = {
   'copy-only': ['critical', 'restore-copies'],
   away: ['urgent', 'trust-network'],
   exposed: ['urgent', 'make-private'],
+  closed: ['urgent', 'join-house'],
   'private-nearby': ['urgent', 'join-house'],
   'still-open': ['urgent', 'finish-private'],
   'locked-out': ['urgent', 'invite'],
@@ -96,6 +97,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'copy-only': Songs;
   away: { lans: readonly LanJson[]; asksIfHome: boolean };
   exposed: { host: string };
+  closed: { by: Named; nearby: readonly { peer: string; name: string }[] };
   'private-nearby': { nearby: readonly { peer: string; name: string }[] };
   'still-open': { joining: readonly JoiningJson[]; names: readonly string[] };
   'locked-out': { person: Named };

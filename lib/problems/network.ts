@@ -9,12 +9,13 @@ export type ExposureKind =
   | 'untrusted-network'
   | 'assumed-network'
   | 'exposed'
+  | 'closed'
   | 'private-nearby'
   | 'still-open'
   | 'not-joined';
 
 export function* exposureProblems(network: Exposure, members: readonly Named[] = []): Iterable<Detected<ExposureKind>> {
-  const { open, away, asksIfHome = false, lans = [], publicHost, privateNearby = [], joining = [] } = network;
+  const { open, away, asksIfHome = false, lans = [], publicHost, closedBy, privateNearby = [], joining = [] } = network;
   // `away` means that the house is open, and this computer is only on untrusted networks.
   if (away) yield { kind: 'away', lans: lans.filter(({ trusted, vpn }) => !trusted && !vpn), asksIfHome };
   for (const lan of open ? lans : []) {
@@ -24,12 +25,15 @@ export function* exposureProblems(network: Exposure, members: readonly Named[] =
     if (lan.assumed) yield { kind: 'assumed-network', lan };
   }
 
-  if (publicHost) yield { kind: 'exposed', host: publicHost };
-  if (privateNearby.length > 0) yield { kind: 'private-nearby', nearby: privateNearby };
+  if (publicHost && !closedBy) yield { kind: 'exposed', host: publicHost };
+  if (closedBy) yield { kind: 'closed', by: named({ id: closedBy.peer, name: closedBy.name }), nearby: privateNearby };
+  else if (privateNearby.length > 0) yield { kind: 'private-nearby', nearby: privateNearby };
 
   const waiting = joining.filter(({ state }) => state !== 'joined');
   // An open computer that is listed as a member had joined, and has been made open on purpose since.
-  const stillOpen = waiting.filter(({ state, peer }) => state === 'open' && !members.some(({ id }) => id === peer));
+  const stillOpen = waiting.filter(
+    ({ state, closed, peer }) => state === 'open' && !closed && !members.some(({ id }) => id === peer),
+  );
   if (stillOpen.length > 0) yield { kind: 'still-open', joining, names: stillOpen.map(({ name }) => name) };
   else if (waiting.length > 0) yield { kind: 'not-joined', joining, names: waiting.map(({ name }) => name) };
 }

@@ -40,7 +40,7 @@ export interface DutiesOptions {
   readonly claims: ClaimStore;
   readonly stored: Coordinatorship;
   /** What this machine may hold, whatever its services do. */
-  readonly roles: readonly Role[];
+  readonly roles: () => readonly Role[];
   readonly context: () => ServiceContext;
   readonly processService?: (role: Role) => ProcessService | undefined;
   /** Tests have services of their own. */
@@ -126,7 +126,7 @@ export class Duties extends EventEmitter<DutiesEvents> {
   readonly #isAlive: (peer: PeerId) => boolean;
 
   start(): void {
-    this.#offer();
+    this.renewOffer();
     this.feed({ kind: 'started' });
     let waitedMs = 0;
     this.#stopLooking = everySecond(() => {
@@ -134,7 +134,7 @@ export class Duties extends EventEmitter<DutiesEvents> {
       waitedMs += 1_000;
       if (waitedMs < PACE_TIMES[this.#pace].heartbeatMs) return;
       waitedMs = 0;
-      this.#offer();
+      this.renewOffer();
       this.#askForBegins();
     });
   }
@@ -331,13 +331,13 @@ export class Duties extends EventEmitter<DutiesEvents> {
   }
 
   /** Says what this machine may hold now, and how it is. */
-  #offer(): void {
+  renewOffer(): void {
     if (this.#leaving) return;
     const { roles, isSynced, links } = this.#options;
     const now = this.#clock.now();
     const upMs = now - this.#startedAt;
     const offer: Offer = {
-      roles,
+      roles: roles(),
       load: Math.round(2 * this.#load(now)),
       stability: Math.floor(Math.log2(1 + upMs / 60_000)),
     };

@@ -16,7 +16,7 @@ interface Sighting {
   readonly expiry: NodeJS.Timeout;
 }
 
-type Announcement = Pick<Candidate, 'name' | 'host' | 'httpPort'>;
+type Announcement = Pick<Candidate, 'name' | 'host' | 'httpPort' | 'isClosed'>;
 
 export class NearbyNetworks {
   readonly #onChange: () => void;
@@ -26,6 +26,7 @@ export class NearbyNetworks {
   });
   /** The announcements of computers whose network has the same name as ours. */
   readonly #names = new LRUCache<PeerId, Announcement>({ max: PEERS_REMEMBERED_MAX });
+  readonly #closed = new LRUCache<PeerId, boolean>({ max: PEERS_REMEMBERED_MAX });
 
   constructor(onChange: () => void) {
     this.#onChange = onChange;
@@ -46,7 +47,19 @@ export class NearbyNetworks {
   named(peer: PeerId, announcement: Announcement): void {
     const isNew = !this.#names.has(peer);
     this.#names.set(peer, announcement);
+    this.setClosed(peer, announcement.isClosed === true);
     if (isNew && this.#sightings.has(peer)) this.#onChange();
+  }
+
+  /** Notes whether a computer refuses browsers until it has joined its private house. */
+  setClosed(peer: PeerId, isClosed: boolean): void {
+    if (isClosed === this.isClosed(peer)) return;
+    this.#closed.set(peer, isClosed);
+    this.#onChange();
+  }
+
+  isClosed(peer: PeerId): boolean {
+    return this.#closed.peek(peer) === true;
   }
 
   remove(peer: PeerId): void {

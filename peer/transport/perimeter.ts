@@ -1,6 +1,7 @@
 // Decides whom this peer talks to, and on which interfaces. A private network is protected by its key, so everything is
 // allowed. Anyone can derive the key of an open network, so it is only open on trusted LANs. Elsewhere the peer talks
 // only to computers that it already knows, and sends data only over connections, which prove who is at the other end.
+// A closed computer does the same everywhere, or a visitor's new computer would get its data.
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, type InterfaceWatcher, LOOPBACK } from '../../discovery/interfaces.ts';
 import { listTunnels } from '../../discovery/tunnels.ts';
@@ -16,6 +17,7 @@ export interface PerimeterOptions {
   readonly lans: TrustedLans;
   readonly interfaces: InterfaceWatcher;
   readonly isKnown: (peer: PeerId) => boolean;
+  readonly isClosed: () => boolean;
   readonly connections: () => Iterable<Connection>;
 }
 
@@ -56,9 +58,10 @@ export class Perimeter implements DatagramGate, StreamGate {
 
   /** Whether this peer may open a connection to a host. @param peer undefined if it isn't known who is there */
   mayDial(host: string, peer: PeerId | undefined): boolean {
-    const { isOpen, isKnown, lans } = this.#options;
+    const { isOpen, isKnown, isClosed, lans } = this.#options;
     // A target of --join may turn out to be a known computer.
     if (!isOpen || peer === undefined || isKnown(peer)) return true;
+    if (isClosed()) return false;
     const location = lans.locate(host);
     return location === 'internet' ? !lans.isAway : location !== 'untrusted';
   }
@@ -84,8 +87,9 @@ export class Perimeter implements DatagramGate, StreamGate {
   }
 
   #admitsUnknown({ local, remote }: Endpoints, { dialled }: { readonly dialled: boolean }): boolean {
-    const { isOpen, lans } = this.#options;
+    const { isOpen, isClosed, lans } = this.#options;
     if (!isOpen) return true;
+    if (isClosed()) return false;
     const location = lans.locate(remote, local);
     if (location !== 'internet') return location !== 'untrusted';
     return dialled ? lans.trustsAddress(local) : lans.publicHost !== undefined;
@@ -112,7 +116,10 @@ export class Perimeter implements DatagramGate, StreamGate {
 
   /** Anyone who sees a datagram of an open network can read and forge it. Computers elsewhere sync over connections. */
   allowsData(host: string, direction: 'in' | 'out'): boolean {
-    return this.#isHome(host) && (direction === 'in' || !this.#options.isOpen || this.#isConnected(host));
+    const { isOpen, isClosed } = this.#options;
+    // A computer becomes known through its changes, so a closed one takes none from a stranger.
+    const needsConnection = direction === 'in' ? isClosed() : isOpen;
+    return this.#isHome(host) && (!needsConnection || this.#isConnected(host));
   }
 
   #trusts({ address, loopback }: Interface): boolean {

@@ -28,6 +28,7 @@ export const IN_EVERY_RUN: readonly string[] = [
   'test/lab/scenarios/full-disk-book.ts',
   'test/lab/scenarios/full-disk-extras.ts',
   'test/lab/scenarios/full-disk-scan.ts',
+  'test/lab/scenarios/going-private.ts',
   'test/lab/scenarios/hung-share.ts',
   'test/lab/scenarios/lost-disks.ts',
   'test/lab/scenarios/new-laptops.ts',

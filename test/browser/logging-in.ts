@@ -9,3 +9,4 @@ import './app-parts/privacy.ts';
 import './app-parts/renaming.ts';
 import './app-parts/inviting.ts';
 import './app-parts/former-people.ts';
+import './app-parts/closed-computers.ts';

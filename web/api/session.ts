@@ -49,9 +49,10 @@ export const hasName = computed(() => session.value?.user != null || chosen.valu
 export const isGuest = computed(() => session.value?.user?.rank === 'guest');
 
 /** Whether this browser has to log in before it sees any music. */
-export const needsLogin = computed(
-  () => session.value !== undefined && !session.value.open && !session.value.owner && session.value.user === null,
-);
+export const needsLogin = computed(() => {
+  const { open = true, owner, user, needsPerson = false } = session.value ?? {};
+  return needsPerson || (!open && !owner && user === null);
+});
 
 /** Whether this browser may use the library. */
 export const hasAccess = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);

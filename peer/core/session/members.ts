@@ -5,6 +5,7 @@ import { forgottenPeer } from '../../../lib/protocol/forget.ts';
 import { heardName } from '../../../lib/protocol/messages.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
+import { Closure } from '../../members/closure.ts';
 import { Household, type HouseholdOptions } from '../../members/household.ts';
 import { Members } from '../../members/members.ts';
 import { SharedTrust } from '../../members/shared-trust.ts';
@@ -18,6 +19,7 @@ export interface MemberParts {
   readonly household: Household;
   readonly otherNetworks: OtherNetworks;
   readonly sharedTrust: SharedTrust;
+  readonly closure: Closure;
 }
 
 /** @param later returns the parts that are opened after this one, so it must not be called yet */
@@ -25,7 +27,7 @@ export function openMembers(
   context: SessionContext,
   later: () => { readonly catalog: Catalog; readonly roles: Duties },
 ): MemberParts {
-  const { network, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+  const { network, port, bootId, settings, replica, lans, emit, shutdown, afterReplica, trouble } = context;
 
   const household: Household = openHousehold(context, {
     isForgotten: watchForgets(context, {
@@ -33,7 +35,9 @@ export function openMembers(
       onForget: () => neighbours.perimeter.closeForgotten(),
     }),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
+    isClosed: (peer) => neighbours.nearby.isClosed(peer),
   });
+  const closureStore = settings.closureIn(network);
 
   const neighbours: Neighbourhood = new Neighbourhood({
     ...context,
@@ -56,6 +60,7 @@ export function openMembers(
     }),
     pulse: () => later().roles.pulse(),
     isKnown: (peer) => household.has(peer),
+    isClosed: () => closureStore.closer() !== undefined,
     mayBeApart: (peer) => members.mayBeApart(peer),
   });
 
@@ -81,7 +86,14 @@ export function openMembers(
   neighbours.serve(sharedTrust.handlers());
   shutdown.addFirst(() => sharedTrust.stop());
 
-  return { members, neighbours, household, otherNetworks, sharedTrust };
+  const closure = new Closure({ isOpen: network.open, bootId, store: closureStore, members, neighbours });
+  closure.on('change', () => {
+    neighbours.announce();
+    emit('network');
+  });
+  shutdown.addFirst(() => void closure.removeAllListeners());
+
+  return { members, neighbours, household, otherNetworks, sharedTrust, closure };
 }
 
 /** Returns a check for whether a computer is forgotten. A running one objects within a moment of hearing about it, which
@@ -114,7 +126,7 @@ function watchForgets(
 
 function openHousehold(
   context: SessionContext,
-  { isForgotten, otherKeyOf }: Pick<HouseholdOptions, 'isForgotten' | 'otherKeyOf'>,
+  { isForgotten, otherKeyOf, isClosed }: Pick<HouseholdOptions, 'isForgotten' | 'otherKeyOf' | 'isClosed'>,
 ): Household {
   const { network, settings, replica } = context;
   const [openNetwork] = settings.openNetworks(network.name);
@@ -129,5 +141,6 @@ function openHousehold(
     previous: () => settings.networkBefore,
     wasOpen: () => settings.areOneHouse(openHash, ownHash),
     otherKeyOf,
+    isClosed,
   });
 }

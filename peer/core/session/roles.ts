@@ -20,7 +20,8 @@ export function openRoles(
   context: SessionContext & MemberParts,
   later: () => { readonly suggestions: Suggestions },
 ): RoleParts {
-  const { self, clock, log, store, replica, members, neighbours, httpPort, httpUrl, emit, shutdown, trouble } = context;
+  const { self, clock, log, store, replica, members, neighbours, closure, httpPort, httpUrl, emit, shutdown, trouble } =
+    context;
   const record = async (change: Change): Promise<void> => {
     // A start's first write opens an epoch, which is kept for good, so a peer that keeps restarting skips these events.
     if (replica.head || (await mayOpenEpoch(store, self, clock.wall()))) await replica.write([change]);
@@ -37,7 +38,8 @@ export function openRoles(
   });
   const roles: Duties = new Duties({
     ...context,
-    roles: context.allowedRoles,
+    // The shared address must not lead to a computer that refuses browsers.
+    roles: () => context.allowedRoles.filter((role) => role !== 'gateway' || closure.closer === undefined),
     context: () => ({ httpPort, httpUrl }),
     processService: (role) => (role === 'recommendations' ? later().suggestions.service : undefined),
     isSynced: () => replica.behind === 0,
@@ -53,6 +55,7 @@ export function openRoles(
     onService: (failure) => log('service', failure),
   });
   roles.on('role', (change) => reports.role(change));
+  closure.on('change', () => roles.renewOffer());
   neighbours.serve(withAudience('connected', roles.handlers()));
   shutdown.addFirst(() => roles.stop());
 

@@ -6,6 +6,7 @@ import type { PeerId } from '../../../lib/ids.ts';
 import { LIBRARY_NAME_CHARACTERS_MAX, OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
 import type { StoredMode } from '../../backup-disks/storage-mode.ts';
+import type { Closer } from '../../members/closure.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { NetworkMove } from './pending-migrations.ts';
 
@@ -93,6 +94,10 @@ export interface Stored {
   readonly copies?: CopySettings;
   /** The LANs that an open network trusts, or was told not to trust. Absent until the computer has been on one. */
   readonly lans?: readonly StoredLan[];
+  /** The open network, by the name of its data, in which another computer has closed this one. */
+  readonly closed?: { readonly network: string; readonly by: Closer } | undefined;
+  /** The computers that can no longer close this one, because someone chose to stay open. */
+  readonly ignoredClosers?: readonly PeerId[];
   /** Signed into this computer's login cookies, so that changing it ends them all. */
   readonly loginSalt?: string;
   readonly replacement?: ReplacementSettings;
@@ -133,6 +138,8 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],
   ['lans', listOf(isLan), 'a list such as [{ "subnet": "192.168.1.0/24", "trust": "confirmed" }]'],
+  ['closed', (value) => isObject(value) && isObject(value['by']), 'an object with a computer in "by"'],
+  ['ignoredClosers', listOf(isText), 'a list of computer IDs'],
   ['loginSalt', isText, 'a string'],
   ['replacement', isObject, 'an object'],
   ['replacement.answered', listOf(isText), 'a list of computer IDs'],

@@ -19,6 +19,7 @@ import { isDiskFull } from '../../../storage/disks/room.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
+import type { ClosureStore } from '../../members/closure.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { Exposed, NetworkMove } from './pending-migrations.ts';
 import {
@@ -155,6 +156,20 @@ export class Settings {
     return this.#record({ lans });
   }
 
+  /** Whether this computer is closed in a network. That outlasts a visit to another, as after a mistyped join code. */
+  closureIn(network: Network): ClosureStore {
+    const ignored = () => this.#stored.ignoredClosers ?? [];
+    return {
+      closer: () => {
+        const { closed } = this.#stored;
+        return network.open && closed && closed.network === storeOf(network) ? closed.by : undefined;
+      },
+      setCloser: (by) => this.#record({ closed: by && { network: storeOf(network), by } }),
+      isIgnored: (peer) => ignored().includes(peer),
+      ignore: (peer) => this.#record({ closed: undefined, ignoredClosers: [...ignored(), peer] }),
+    };
+  }
+
   get replacement(): ReplacementSettings {
     return this.#stored.replacement ?? {};
   }
@@ -211,6 +226,8 @@ export class Settings {
     return this.#save({
       ...change,
       ...(entersPrivate && newLoginSalt()),
+      // Whoever opens their private house wants this computer open, even if it was closed before it joined.
+      ...(network.open && along && { closed: undefined }),
       ...(keepsPrevious && networkBefore && { networkBefore }),
     });
   }

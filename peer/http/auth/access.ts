@@ -113,6 +113,12 @@ export class Access {
     return bearer === undefined ? this.computer.isValid(request) : sameSecret(bearer, this.#token);
   }
 
+  /** A browser that has just joined a private house manages the computer, but sees no data until a person logs in. */
+  async needsPerson(request: FastifyRequest, audience: Audience): Promise<boolean> {
+    if (audience === 'owner' || audience === 'machine' || this.#bearer(request) !== undefined) return false;
+    return this.computer.hasJoined(request) && this.#persons.hasAccounts();
+  }
+
   /** Throws FORBIDDEN. */
   async check(
     request: FastifyRequest,
@@ -126,6 +132,8 @@ export class Access {
     }
     if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
     const visitor = await this.visitorOf(request);
+    if (visitor.kind === 'machine' && (await this.needsPerson(request, audience)))
+      throw new PeerError('FORBIDDEN', 'log in with your name and password first', { reason: 'needsLogin' });
     if (visitor.kind === 'machine' || (visitor.kind === 'guest' && audience === 'party')) return visitor;
     if (visitor.kind === 'person') {
       if (hasRank(visitor.account, RANK[audience])) return visitor;

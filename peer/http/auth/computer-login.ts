@@ -17,9 +17,20 @@ interface Grant {
   readonly expiresAt: WallClock;
   /** The id of the account that the login is bound to. */
   readonly boundTo: string | undefined;
+  /** Whether the browser has moved this computer into another house. It only matters until the login is bound. */
+  readonly hasJoined?: boolean;
+}
+
+/** A cookie whose browser asked to switch networks. */
+interface Kept {
+  /** The login salt after the switch, or SWITCHING during it. */
+  salt: string | typeof SWITCHING;
+  readonly hasJoined: () => boolean;
 }
 
 const SWITCHING = Symbol('switching');
+/** Stands in a cookie in place of an account's id. */
+const JOINED = 'joined';
 
 export interface ComputerLoginOptions {
   readonly token: string;
@@ -41,10 +52,9 @@ const mayUse = ({ boundTo }: Grant, account: Account | undefined): account is Ac
 export class ComputerLogin {
   readonly #options: ComputerLoginOptions;
   readonly #cookieName: string;
-  /** The cookies of browsers that asked to switch networks, each with the login salt after the switch, or SWITCHING
-   *  during it. A new salt normally ends all cookies. These stay valid, because the page keeps making requests
-   *  meanwhile, and may be reloaded before it gets its new cookie. */
-  readonly #kept = new Map<string, string | typeof SWITCHING>();
+  /** A new salt normally ends all cookies. These stay valid, because the page keeps making requests during a switch,
+   *  and may be reloaded before it gets its new cookie. */
+  readonly #kept = new Map<string, Kept>();
 
   constructor(options: ComputerLoginOptions) {
     this.#options = options;
@@ -62,6 +72,12 @@ export class ComputerLogin {
     if (grant === undefined) return false;
     if (this.#options.persons.loginIn(request) === undefined) return grant.boundTo === undefined;
     return mayUse(grant, await this.#accountIn(request));
+  }
+
+  /** Whether the browser has moved this computer into its present house, and no account has logged in there since. */
+  hasJoined(request: FastifyRequest): boolean {
+    const grant = this.#read(request);
+    return grant?.hasJoined === true && grant.boundTo === undefined;
   }
 
   /** Logs a browser in, and keeps its account. */
@@ -111,18 +127,24 @@ export class ComputerLogin {
    * switches has to be able to go on or go back. Call this before the switch, and the returned function after it, even
    * if it failed.
    */
-  async keepAcrossSwitch(request: FastifyRequest): Promise<() => Promise<string[]>> {
+  async keepAcrossSwitch(
+    request: FastifyRequest,
+    { isJoining }: { readonly isJoining: boolean },
+  ): Promise<() => Promise<string[]>> {
     const { persons, settings } = this.#options;
     const sent = readCookie(request, this.#cookieName);
     const grant = (await this.isValid(request)) ? this.#read(request) : undefined;
     if (sent === undefined || grant === undefined) return async () => [];
     const before = persons.cookieName;
-    this.#kept.set(sent, SWITCHING);
+    const hasJoined = (): boolean => (persons.cookieName === before ? grant.hasJoined === true : isJoining);
+    const kept: Kept = { salt: SWITCHING, hasJoined };
+    this.#kept.set(sent, kept);
+
     return async () => {
       if (!this.#kept.has(sent)) return [];
-      this.#kept.set(sent, settings.loginSalt);
+      kept.salt = settings.loginSalt;
       if (persons.cookieName === before) return this.#renew(request, grant);
-      const cookie = this.#write({ ...grant, boundTo: undefined });
+      const cookie = this.#write({ ...grant, boundTo: undefined, hasJoined: isJoining });
       return (await this.#accountIn(request)) ? [cookie] : [cookie, persons.forget()];
     };
   }
@@ -146,12 +168,15 @@ export class ComputerLogin {
     const { clock, origins, settings } = this.#options;
     const cookie = origins.isElsewhere(request) ? undefined : readCookie(request, this.#cookieName);
     if (cookie === undefined) return undefined;
-    const [expires, , boundTo] = cookie.split('.');
-    const grant = { expiresAt: Number(expires), boundTo };
-    const keptFor = this.#kept.get(cookie);
-    const isGenuine =
-      keptFor === SWITCHING || keptFor === settings.loginSalt || sameSecret(cookie, this.#encode(grant));
-    return isGenuine && grant.expiresAt > clock.wall() ? grant : undefined;
+
+    const [expires, , suffix] = cookie.split('.');
+    const hasJoined = suffix === JOINED;
+    const grant = { expiresAt: Number(expires), boundTo: hasJoined ? undefined : suffix, hasJoined };
+    if (!(grant.expiresAt > clock.wall())) return undefined;
+
+    const kept = this.#kept.get(cookie);
+    if (kept?.salt === SWITCHING || kept?.salt === settings.loginSalt) return { ...grant, hasJoined: kept.hasJoined() };
+    return sameSecret(cookie, this.#encode(grant)) ? grant : undefined;
   }
 
   #renew(request: FastifyRequest, grant: Grant): string[] {
@@ -162,8 +187,9 @@ export class ComputerLogin {
     return setCookieHeader(this.#cookieName, this.#encode(grant), grant.expiresAt - this.#options.clock.wall());
   }
 
-  #encode({ expiresAt, boundTo }: Grant): string {
-    const suffix = boundTo === undefined ? '' : `.${boundTo}`;
+  #encode({ expiresAt, boundTo, hasJoined }: Grant): string {
+    const holder = boundTo ?? (hasJoined ? JOINED : undefined);
+    const suffix = holder === undefined ? '' : `.${holder}`;
     return `${expiresAt}.${this.#sign(`session${this.#options.settings.loginSalt} ${expiresAt}${suffix}`)}${suffix}`;
   }
 

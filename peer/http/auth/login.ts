@@ -35,6 +35,10 @@ export class PersonLogins {
     return this.#peer.people((people) => this.#peer.logins.accountOf(people, login));
   }
 
+  async hasAccounts(): Promise<boolean> {
+    return !this.#peer.open && this.#peer.people(({ accounts }) => accounts.all().length > 0);
+  }
+
   /** Name of the party's guest with this login. */
   async guestOf(login: string | undefined): Promise<string | undefined> {
     const pass = login === undefined || this.#peer.open ? undefined : this.#peer.logins.readPass(login);

@@ -1,5 +1,5 @@
 // Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, in a VPN that isn't
-// trusted, or on the internet.
+// trusted, or on the internet. On a closed computer, every client is an outsider.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { commandFor, type Message, say, THIS_COMPUTER } from '../../../lib/advice.ts';
 import type { RefusalReason } from '../../../lib/api/session.ts';
@@ -16,22 +16,34 @@ const MESSAGES: Readonly<Record<RefusalReason, () => Message>> = {
     say`an open house can't be used from the internet; make it private with \`${commandFor('house close')}\``,
   tunnel: () =>
     say`this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${commandFor('house close')}\``,
+  closed: () =>
+    say`this house is now private, and ${THIS_COMPUTER} is closed until it joins; see \`${commandFor('house show')}\``,
 };
 
 export class Outsiders {
-  readonly #core: Pick<Core, 'open' | 'lans'>;
+  readonly #core: Pick<Core, 'open' | 'closer' | 'lans'>;
   readonly #running: OpenResponses;
 
-  constructor(core: Pick<Core, 'open' | 'lans'>, running: OpenResponses) {
+  constructor(core: Pick<Core, 'open' | 'closer' | 'lans'>, running: OpenResponses) {
     this.#core = core;
     this.#running = running;
   }
 
   /** Why the network is not open to this client; undefined if it is, or if it is private and asks for a login anyway. */
   async refusalOf(request: FastifyRequest): Promise<RefusalReason | undefined> {
-    const { open, lans } = this.#core;
-    if (!open || this.#isFromHere(request)) return undefined;
+    if (!this.#core.open) return undefined;
+    return (await this.#refusalByLocation(request)) ?? (this.#core.closer && 'closed');
+  }
 
+  /** Whether this client needs no login. */
+  async isWelcome(request: FastifyRequest): Promise<boolean> {
+    return this.#core.open && (await this.refusalOf(request)) === undefined;
+  }
+
+  async #refusalByLocation(request: FastifyRequest): Promise<RefusalReason | undefined> {
+    if (this.#isFromHere(request)) return undefined;
+
+    const { lans } = this.#core;
     const { remoteAddress = '', localAddress } = request.socket;
     await lans.settled(localAddress);
     const locations = [
@@ -45,13 +57,12 @@ export class Outsiders {
     return lans.isVpnAddress(localAddressOf(request)) ? 'tunnel' : 'untrusted-lan';
   }
 
-  /** Refuses an outsider. The response to anyone else is cut off if they become one while it is still running.
+  /** Refuses an outsider. In an open house, the response to anyone else is cut off once they need a login.
    *  @throws PeerError FORBIDDEN */
   async check(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const refusal = await this.refusalOf(request);
     if (refusal) throw new PeerError('FORBIDDEN', MESSAGES[refusal]());
-    if (!this.#core.open || this.#isFromHere(request)) return;
-    this.#running.add(reply.raw, { endsAt: 0, counts: async () => (await this.refusalOf(request)) === undefined });
+    if (this.#core.open) this.#running.add(reply.raw, { endsAt: 0, counts: () => this.isWelcome(request) });
   }
 
   #isFromHere(request: FastifyRequest): boolean {

@@ -73,7 +73,11 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
     const session = await core.session().catch(() => undefined); // this route also answers while none can start
     const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
+
     const user = account ? userOf(account) : null;
+    const needsPerson =
+      visitor.kind === 'machine' && (await access.needsPerson(request, 'listener').catch(() => false));
+    const closer = refused === 'closed' && core.closer;
     const forms = privateCommands();
     // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
     const forVisitor = isLocalRequest(request) && forms?.full.startsWith('~/') ? forms.full : command();
@@ -87,6 +91,8 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
       ...(machine && { machine }),
       ...(refused && { refused }),
+      ...(closer && { closed: { computer: core.name, by: closer.name } }),
+      ...(needsPerson && { needsPerson }),
       ...(indexingPercent !== null && { indexingPercent }),
     };
   },

@@ -72,6 +72,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const visitor = await access.visitorOf(request);
     return playUrls.create({
       ...(visitor.kind === 'person' && { login: visitor.login }),
+      isAnonymous: visitor.kind === 'stranger',
       song,
       original,
       file,
@@ -81,10 +82,12 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     });
   },
 
-  'GET /play/:key': async ({ params, core, persons, running, playUrls, request, reply }) => {
+  'GET /play/:key': async ({ params, core, outsiders, persons, running, playUrls, request, reply }) => {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
+    if (playable.isAnonymous && !core.open) throw new PeerError('FORBIDDEN', 'this house is now private');
+    if (playable.isAnonymous) await outsiders.check(request, reply);
 
     if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
     // A stream of unknown length then ends with its connection, as an Icecast server's does.

@@ -34,10 +34,10 @@ appTest('the computer login warns that it shows private data, until an account l
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Road trip' });
   const page = await watch.visit(peer.loginLink());
   await page.getByRole('link', { name: 'Diary' }).first().waitFor();
-  await page.getByRole('link', { name: 'Log in as yourself' }).click();
-  await button(page, 'Log in with your name').click();
+  await button(page, 'Log in as yourself').click();
   watch.expect(REFUSED);
-  await logInWithForm(page, 'Anna');
+  await Promise.all([page.waitForEvent('load'), logInWithForm(page, 'Anna')]);
+  await page.goto(`${peer.httpUrl}/house/this-computer`);
   await page.getByText('It only works while Anna is logged in').waitFor();
   await page.getByRole('link', { name: 'Road trip' }).waitFor();
   t.equal(await page.getByText(/Diary|Log in as yourself/).count(), 0);

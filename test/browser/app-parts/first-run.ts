@@ -12,6 +12,7 @@ import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
+import { logInWithForm } from './login.ts';
 import { expand } from './sections.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
 import { heardTo, PHONE, REFUSED, shows, UNREACHABLE } from './visitor.ts';
@@ -148,7 +149,12 @@ appTest('a new computer offers to join the private network that it finds', async
   await button(page, 'Add attic').click();
   await button(page, 'Use a join code instead').click();
   await page.getByRole('textbox', { name: 'Join code' }).fill(code ?? '');
+  watch.expect(REFUSED);
+  watch.expect(UNREACHABLE);
   await button(page, 'Join').click();
+  await page.locator('.porch').waitFor();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await logInWithForm(page, 'Nora');
   await page.getByText(/songs? in your library/).waitFor();
 
   const other = await watch.visit(kitchen.httpUrl);

@@ -45,11 +45,11 @@ appTest('going private ends with an owner, and the laptop joins without the join
   t.equal(await dialog.getByLabel('Name').inputValue(), 'Ana');
   await dialog.getByLabel('Password').fill(PASSWORD);
   await button(dialog, 'Make private').click();
-  await dialog.getByText('Still open to everyone. Open spotify-peer on it and select “Add laptop”.').waitFor();
+  await dialog.getByText('Closed until it joins. Open spotify-peer on it and select “Add laptop”.').waitFor();
   t.strictSame(await userOf(page), { name: 'Ana', rank: 'owner' });
 
   await watch.visit(`${laptop.httpUrl}/playlists`, { name: 'Ana', loginLink: laptop.loginLink(), page: other });
-  await other.getByText('kitchen is now private.').waitFor();
+  await other.getByText('kitchen made the house private, so laptop is closed.').waitFor();
   await button(other, 'Add laptop').click();
   watch.expect(REFUSED);
   await logInWithForm(other, 'Ana', 'not her password');

@@ -10,7 +10,8 @@ import { contentsOf, laptopFromFriend } from '../../fixtures/houses/two-houses.t
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { REFUSED } from './visitor.ts';
+import { logInWithForm } from './login.ts';
+import { REFUSED, UNREACHABLE } from './visitor.ts';
 
 const words = labels.network;
 
@@ -46,21 +47,21 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await agree('Make open');
   await page.getByText('Private data was left in the previous house for: Anna, Dad.').waitFor();
   t.strictSame(await lists(), []);
+  watch.expect(REFUSED);
+  watch.expect(UNREACHABLE);
   await press('Return to previous house');
+  await logInWithForm(page, 'Anna');
   await page.getByRole('button', { name: 'Make open' }).waitFor();
 
   await press('Join another house');
   await dialog.getByLabel('Join code', { exact: true }).fill((await theirs.core.network.show()).code as string);
   await agree('Join');
   await dialog.getByLabel(words.whose).waitFor();
-  await page.reload();
-  await page.getByText('Previous house', { exact: true }).click();
-  await press('Copy them to this house');
+  await page.locator('.porch').waitFor();
   await dialog.getByLabel(words.whose).selectOption({ label: words.everyone });
   await dialog.getByLabel('Anna in this house is the same person').check();
   await dialog.getByText('Tom got a backup that may be Dad’s.').waitFor();
   await dialog.getByLabel('Tom in this house is the same person').check();
-  watch.expect(REFUSED);
   await dialog.getByLabel('Password for Anna').fill('not her password');
   await agree('Copy');
   await dialog.getByText('Nothing was copied.').waitFor();

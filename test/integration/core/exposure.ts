@@ -58,7 +58,7 @@ t.test('closing a network lists the computers that are still open, until each ha
   await until('they have met', knowsBoth, Boolean);
   await nas.stop();
 
-  const { code } = await desk.core.network.close({ newKey: false });
+  const { code } = await desk.core.network.close({ newKey: false, others: [] });
   await shows(desk, /attic: still open to everyone/);
   await shows(attic, /Found a private house nearby, on desk/);
   t.ok(attic.core.open, 'nobody is moved without their owner');

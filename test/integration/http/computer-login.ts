@@ -53,6 +53,32 @@ t.test('the first owner keeps the computer login, also after a new link and a re
   t.equal(await loginsOf(browser.at((await settledPeer(t, where)).httpUrl)), 'Anna and computer');
 });
 
+t.test('a browser that has joined a private house sees nothing until a person logs in', async (t) => {
+  const house = await privateHouse(t, { Anna: 'owner', Olaf: 'member' });
+  await asMachine(house, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });
+  const where = await home(t);
+  const peer = await settledPeer(t, where);
+  const browser = await linked(peer);
+  const otherTab = browser.at(peer.httpUrl);
+  const events = await browser.send('/api/events');
+
+  await browser.ask('/api/network/join', { code: (await house.core.network.show()).code });
+  await t.rejects(events.text(), 'its events end when the accounts arrive');
+  t.equal((await otherTab.ask('/api/playlists')).status, 403, 'the cookie from before the switch is no better');
+
+  await peer.stop();
+  const restarted = await settledPeer(t, where);
+  const later = browser.at(restarted.httpUrl);
+  t.match((await later.ask('/api/playlists')).json, { error: { reason: 'needsLogin' } });
+  t.match((await later.ask('/api/session')).json, { needsPerson: true, machine: true });
+  t.equal((await later.ask('/api/network')).status, 200, 'it can still bring data along, or go back');
+
+  await later.logIn('Anna', PASSWORD);
+  t.equal(await loginsOf(later), 'Anna and computer');
+  t.strictSame((await later.ask('/api/playlists')).json, []);
+  t.equal((await (await linked(restarted)).ask('/api/playlists')).json.length, 1, 'a new login link is unrestricted');
+});
+
 t.test('with both logins, a browser manages the computer but sees and acts only as the account', async (t) => {
   const peer = await privateHouse(t, FAMILY);
   await asMachine(peer, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });

@@ -25,7 +25,7 @@ t.test('a house is made private, one computer after another', async (t) => {
   const contents = await contentsOf(open);
   await nas.peer.stop();
 
-  const { code } = await desk.api.post('network/close', { owner });
+  const { code } = await desk.api.post('network/close', { owner, others: [] });
   await expectProblem(t, desk, 'still-open', { names: ['attic'] });
   await expectProblem(t, open, 'private-nearby', { nearby: [{ name: 'desk' }] });
   await open.api.post('network/join', { code });

@@ -62,6 +62,7 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'copy-only': [{ ...disk({}, 0), copyOnly: { songs: 7 } }, /!7 songs have only copies/],
   away: [{ network: { away: true, lans: [LAN] } }, /!This local network \(10/],
   exposed: [{ network: { publicHost: 'example.org' } }, /!Anyone on the internet/],
+  closed: [{ network: { closedBy: { peer: 'a', name: 'attic' } } }, /attic has made the house private/],
   'private-nearby': [{ network: { privateNearby: [{ peer: 'a', name: 'attic' }] } }, /nearby, on attic/],
   'still-open': [joining('open'), /attic: still open/],
   'locked-out': [{ profiles: [{ name: 'Anna' }, { name: 'Ben', locked: true }] }, /Ben is locked out/],

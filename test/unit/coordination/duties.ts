@@ -20,7 +20,7 @@ function started(t: Test, options: Partial<DutiesOptions> = {}): Duties {
     clock: systemClock,
     claims: { save: async () => {} } as unknown as ClaimStore,
     stored: { term: 0, coordinator: null },
-    roles: [],
+    roles: () => [],
     context: () => ({}) as ServiceContext,
     isSynced: () => true,
     links: () => 1,

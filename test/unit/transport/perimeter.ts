@@ -12,13 +12,14 @@ const LOCAL = '192.168.1.20';
 const NEIGHBOUR = '192.168.1.5';
 const INTERNET = '203.0.113.5';
 
-async function laptop(t: Test, { isOpen = true } = {}) {
+async function laptop(t: Test, { isOpen = true, isClosed = false } = {}) {
   const { lans, change } = await computerOnLan(t, { eth0: LOCAL });
   const connections = new Set<Connection>();
   const perimeter = new Perimeter({
     isOpen,
     lans,
     interfaces: new InterfaceWatcher({ read: () => ({}) }),
+    isClosed: () => isClosed,
     isKnown: (peer) => peer === KNOWN,
     connections: () => connections,
   });
@@ -53,6 +54,15 @@ t.test('an open network admits strangers only on a trusted LAN', async (t) => {
   t.strictSame([admits(KNOWN, NEIGHBOUR), admits(KNOWN, INTERNET)], [true, true], 'a known computer, anywhere');
   await lans.decide('confirmed');
   t.equal(admits(STRANGER, NEIGHBOUR), true, 'once the owner trusts that LAN');
+});
+
+t.test('a closed computer exchanges data only with known computers, even at home', async (t) => {
+  const { admits, perimeter, connect } = await laptop(t, { isClosed: true });
+  t.strictSame([admits(STRANGER, NEIGHBOUR), admits(KNOWN, NEIGHBOUR)], [false, true]);
+  t.strictSame([perimeter.mayDial(NEIGHBOUR, STRANGER), perimeter.mayDial(NEIGHBOUR, KNOWN)], [false, true]);
+  t.equal(perimeter.allowsData(NEIGHBOUR, 'in'), false);
+  connect(KNOWN, NEIGHBOUR);
+  t.equal(perimeter.allowsData(NEIGHBOUR, 'in'), true);
 });
 
 t.test('forgetting a running computer keeps it out only on an untrusted LAN', async (t) => {

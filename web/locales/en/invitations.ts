@@ -52,16 +52,27 @@ export const goPrivate = {
   hasOwner: 'Your house was private before, and its people are back. Enter the name and password that you had then.',
   noOwner: 'Your house has no owner yet, so nobody can be invited.',
   resume: 'Become the owner',
+  closeOthers: 'Also close these computers to browsers and music apps. You’ll need each one’s login to add it.',
+  offline: 'Offline, so it stays open until it joins.',
+  closedTitle: 'This house is now private',
+  closed: (computer: string, by: string): string => `${by} made the house private, so ${computer} is closed.`,
+  closedMore: 'Other browsers and music apps can’t use it until it joins.',
+  listenThere: (by: string): string => `To listen, log in on ${by}.`,
+  wayBack: (computer: string): string =>
+    `To add ${computer} to the private house, or to keep it open, run this on it and open the link that it prints:`,
+  orAppMenu: 'You can also open spotify-peer from its app menu.',
+  stayOpen: 'Stay open',
   lastTitle: 'Your computers',
   youAreOwner: (name: string): string => `You’re logged in as ${name}.`,
   allPrivate: 'Your house is now private.',
   states: {
     joined: (_name: string): string => 'Joined.',
     open: (name: string): string => `Still open to everyone. Open spotify-peer on it and select “Add ${name}”.`,
+    closed: (name: string): string => `Closed until it joins. Open spotify-peer on it and select “Add ${name}”.`,
     reopened: (_name: string): string =>
       'Open to everyone again. To undo that, open its settings and select “Return to previous house”.',
     unseen: (name: string): string =>
-      `Not found at the moment, and open until it joins. Switch it on, open spotify-peer on it and select “Add ${name}”.`,
+      `Not found at the moment, and may be open to everyone. Switch it on, open spotify-peer on it and select “Add ${name}”.`,
   },
   fallback: 'If a computer doesn’t offer that:',
   done: 'Done',

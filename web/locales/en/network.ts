@@ -8,7 +8,7 @@ export const network = {
   code: 'Join code',
   codeMore: 'Anyone with this code has full access. To add a computer, select “Join another house” there.',
   outside: (computers: number): string =>
-    `${plural(computers, { one: 'Your other computer stays open to everyone until it joins', other: `Your ${number(computers)} other computers stay open to everyone until they join` })}.`,
+    `${plural(computers, { one: 'Your other computer will be closed until you add it with its login', other: `Your ${number(computers)} other computers will be closed until you add each with its login` })}.`,
   openIt: 'Make open',
   openTitle: 'Make your house open?',
   openMore:

@@ -52,16 +52,28 @@ export const goPrivate: Texts['goPrivate'] = {
   hasOwner: 'Tu casa ya fue privada y sus personas han vuelto. Escribe el nombre y la contraseña que tenías entonces.',
   noOwner: 'Tu casa aún no tiene propietario, así que no se puede invitar a nadie.',
   resume: 'Convertirme en propietario',
+  closeOthers:
+    'Cerrar también estos ordenadores a navegadores y apps de música. Necesitarás la sesión de cada uno para añadirlo.',
+  offline: 'Está desconectado, así que seguirá abierto hasta que se una.',
+  closedTitle: 'Esta casa ahora es privada',
+  closed: (computer, by) => `${by} ha hecho privada la casa, así que ${computer} está cerrado.`,
+  closedMore: 'Los demás navegadores y las apps de música no pueden usarlo hasta que se una.',
+  listenThere: (by) => `Para escuchar, inicia sesión en ${by}.`,
+  wayBack: (computer) =>
+    `Para añadir ${computer} a la casa privada, o para dejarlo abierto, ejecuta esto en él y abre el enlace que muestra:`,
+  orAppMenu: 'También puedes abrir spotify-peer desde su menú de aplicaciones.',
+  stayOpen: 'Dejar abierto',
   lastTitle: 'Tus ordenadores',
   youAreOwner: (name) => `Has iniciado sesión como ${name}.`,
   allPrivate: 'Tu casa ya es privada.',
   states: {
     joined: () => 'Ya se ha unido.',
     open: (name) => `Sigue abierto a cualquiera. Abre spotify-peer en él y selecciona «Añadir ${name}».`,
+    closed: (name) => `Cerrado hasta que se una. Abre spotify-peer en él y selecciona «Añadir ${name}».`,
     reopened: () =>
       'Vuelve a estar abierto a cualquiera. Para deshacerlo, abre sus ajustes y selecciona «Volver a la casa anterior».',
     unseen: (name) =>
-      `No se encuentra ahora, y seguirá abierto hasta que se una. Enciéndelo, abre spotify-peer en él y selecciona «Añadir ${name}».`,
+      `No se encuentra ahora, y puede estar abierto a cualquiera. Enciéndelo, abre spotify-peer en él y selecciona «Añadir ${name}».`,
   },
   fallback: 'Si un ordenador no ofrece esa opción:',
   done: 'Hecho',

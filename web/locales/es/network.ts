@@ -8,7 +8,7 @@ export const network: Texts['network'] = {
   code: 'Código de acceso',
   codeMore: 'Quien tenga este código tendrá acceso total. Para añadir un ordenador, elige allí «Unirse a otra casa».',
   outside: (computers) =>
-    `${plural(computers, { one: 'Tu otro ordenador seguirá abierto a cualquiera hasta que se una', other: `Tus otros ${common.computers(computers)} seguirán abiertos a cualquiera hasta que se unan` })}.`,
+    `${plural(computers, { one: 'Tu otro ordenador quedará cerrado hasta que lo añadas con su sesión', other: `Tus otros ${common.computers(computers)} quedarán cerrados hasta que añadas cada uno con su sesión` })}.`,
   openIt: 'Abrir la casa',
   openTitle: '¿Abrir tu casa?',
   openMore:

@@ -5,6 +5,7 @@ import type { ProfileJson, UserJson } from '../../../lib/api/users.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { api, ApiError } from '../../api/client.ts';
 import { NOBODY, profiles, session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
@@ -232,8 +233,13 @@ function PrivateHouse(): VNode | null {
   );
 }
 
+function aboutHouse(): string | undefined {
+  if (status.value?.network.closedBy) return undefined;
+  return session.value?.open ? words.openHouse : words.privateHouse;
+}
+
 export const People = (): VNode => (
-  <Section id="people" title={words.title} about={session.value?.open ? words.openHouse : words.privateHouse}>
+  <Section id="people" title={words.title} about={aboutHouse()}>
     {session.value?.open ? <OpenHouse /> : <PrivateHouse />}
   </Section>
 );

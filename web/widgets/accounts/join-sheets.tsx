@@ -1,9 +1,11 @@
 // Dialogs that move this computer and its music into another house.
 import type { VNode } from 'preact';
 import type { Problem } from '../../../lib/problems/kinds.ts';
+import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { computerName, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { goPrivate, network as words, people } from '../../locales/later-texts.ts';
@@ -110,3 +112,19 @@ function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {
 
 /** The list is fixed when the dialog opens, so that the chosen computer can't change while someone is typing. */
 export const openJoinNearby = (nearby: Nearby): void => openSheet(<JoinNearbySheet nearby={nearby} />);
+
+/** The two ways on for a closed computer. */
+export function JoinOrStayOpen({ nearby }: { readonly nearby: Nearby }): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const join = (): void => (nearby.length > 0 ? openJoinNearby(nearby) : openJoinByCode());
+  const stayOpen = (): void => void attempt(() => apiHere('POST /api/network/open', { body: {} }));
+  return (
+    <div class="line wrap">
+      <Button onClick={join}>{access.add(computerName())}</Button>
+      <Button aria-disabled={isBusy} onClick={stayOpen}>
+        {goPrivate.stayOpen}
+      </Button>
+      {fault}
+    </div>
+  );
+}

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { guestActivity } from '../../api/guest-activity.ts';
 import { hasName, profile, session, setProfile } from '../../api/session.ts';
-import { houseDisks, status } from '../../api/status.ts';
+import { computers, houseDisks, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { backupDisks, goPrivate as words, invitations, network } from '../../locales/later-texts.ts';
@@ -52,6 +52,29 @@ function LastStep(): VNode {
   );
 }
 
+/** Lets the person choose which of an open house's other computers are closed. */
+function OtherComputers(): VNode | null {
+  const others = computers.value.filter(({ isLocal }) => !isLocal);
+  if (!session.value?.open || others.length === 0) return null;
+  return (
+    <div class="setting-note">
+      {others.some(({ isOnline }) => isOnline) && <p>{words.closeOthers}</p>}
+      {others.map(({ id, name, isOnline }) =>
+        isOnline ? (
+          <label key={id} class="line">
+            <input type="checkbox" role="switch" class="switch" name="others" value={id} defaultChecked />
+            <span dir="auto">{name}</span>
+          </label>
+        ) : (
+          <p key={id}>
+            <b dir="auto">{name}</b>: {words.offline}
+          </p>
+        ),
+      )}
+    </div>
+  );
+}
+
 /** Sending this form again continues where an interrupted attempt stopped. */
 function OwnerStep(): VNode {
   const heldBack = useSignal<readonly string[] | undefined>(undefined);
@@ -69,7 +92,8 @@ function OwnerStep(): VNode {
     }
 
     if (!keepsSaving.value) for (const disk of disks) await setWithData(disk, false);
-    await change('close', { body: { owner, restorePrivate: form.has('restorePrivate') } });
+    const others = form.getAll('others').map(String);
+    await change('close', { body: { owner, others, restorePrivate: form.has('restorePrivate') } });
     heldBack.value = wasOpen ? changed.value?.network.heldBack : undefined;
     if (heldBack.value) return;
 
@@ -84,6 +108,7 @@ function OwnerStep(): VNode {
       <NameInput value={own} own={own} warning={words.otherData} />
       {own !== '' && <p class="soft small">{words.keepName(own)}</p>}
       <PasswordInput isOwn isFirst={own !== ''} />
+      <OtherComputers />
       {disks.length > 0 && (
         <UserDataQuestion
           question={backupDisks.keepSaving(disks.map(({ name }) => name))}

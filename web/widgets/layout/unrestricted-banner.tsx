@@ -2,9 +2,13 @@
 import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
+import { showError } from '../../components/toast.tsx';
 import { login as words } from '../../locales/texts.ts';
 import { isChangingHouse } from '../../state/changing-house.ts';
-import { SettingsLink } from '../settings/settings-link.tsx';
+
+const loadLoginSheet = lazyModule(() => import('../accounts/login-sheet.tsx'));
+const logIn = (): void => void loadLoginSheet().then(({ openLogin }) => openLogin(), showError);
 
 export function UnrestrictedBanner(): VNode | null {
   const { open, machine, user } = session.value ?? {};
@@ -12,7 +16,10 @@ export function UnrestrictedBanner(): VNode | null {
   if (!accounts?.length || isChangingHouse.value) return null;
   return (
     <div class="network-banner" role="status">
-      {words.unrestricted} <SettingsLink section="logins" text={words.useAccount} />
+      {words.unrestricted}
+      <button type="button" onClick={logIn}>
+        {words.useAccount}
+      </button>
     </div>
   );
 }

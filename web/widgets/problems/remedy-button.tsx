@@ -8,7 +8,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { attention as words, logins, thisComputer } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { openJoinNearby } from '../accounts/join-sheets.tsx';
+import { JoinOrStayOpen, openJoinNearby } from '../accounts/join-sheets.tsx';
 import { askToTrust, HomeAnswers } from '../accounts/network-access.tsx';
 import { openAddDisk } from '../backup-disks/add-disk.tsx';
 import { openRecoverDatabase } from '../restore/recover-database.tsx';
@@ -67,6 +67,8 @@ const linkTo = (path: string, computerId: string): string | undefined =>
 
 export function RemedyButton({ problem }: { readonly problem: Problem }): VNode {
   if (problem.kind === 'away' && problem.asksIfHome && session.value?.owner) return <HomeAnswers />;
+  if (problem.kind === 'closed' && session.value?.machine && problem.computer.id === status.value?.peer.id)
+    return <JoinOrStayOpen nearby={problem.nearby} />;
 
   const { computer } = problem;
   const action = actionOf(problem);

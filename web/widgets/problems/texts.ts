@@ -3,7 +3,14 @@ import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
 import { shownName } from '../../api/computer-names.ts';
 import { date, moment, size } from '../../locales/format.ts';
-import { attention as words, backupDisks, networkTrouble, restore, unreachable } from '../../locales/later-texts.ts';
+import {
+  attention as words,
+  backupDisks,
+  goPrivate,
+  networkTrouble,
+  restore,
+  unreachable,
+} from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { heldText } from '../backup-disks/held-text.ts';
 
@@ -40,6 +47,7 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   away: ({ computer, asksIfHome }) =>
     asksIfHome ? [access.isHome, access.isHomeMore] : [access.away(computer.name), access.awayMore],
   exposed: ({ host }) => [access.exposed, access.exposedMore(host)],
+  closed: ({ computer, by }) => [goPrivate.closed(computer.name, by.name), goPrivate.closedMore],
   'private-nearby': ({ nearby }) => [access.nearby(nearby.map(({ name }) => name).join(', '), nearby.length)],
   'still-open': ({ names }) => [words.stillOpen(names)],
   'locked-out': ({ person }) => [access.locked(person.name)],

@@ -77,6 +77,22 @@ async function addAccount(world: World, computer: string, profile: Profile, want
   profile.account = body.rank;
 }
 
+/** A computer refuses strangers once another has made its house private. Some then stay open until they join. */
+async function checkClosed({ house, model }: World, computer: string): Promise<void> {
+  const stranger = new Visitor(house.peer(computer).httpUrl);
+  const read = (): Promise<unknown> => unlessRefused(stranger.api('GET /api/playlists'), 'FORBIDDEN');
+  if (await read())
+    throw new BreachError({
+      rule: 'privacy',
+      text: `A stranger reads playlists on ${computer}, which should be closed.`,
+    });
+
+  // The name and the day decide, because a random choice would change the seeded stories.
+  if ((computer.length + model.day) % 2 === 0) return;
+  await house.client(computer).api('POST /api/network/open');
+  if (!(await read())) throw new BreachError({ rule: 'loss', text: `${computer} is still closed after staying open.` });
+}
+
 export const HOUSEHOLD_ACTIONS = {
   addHousehold: action({
     weight: 0,
@@ -127,12 +143,15 @@ export const HOUSEHOLD_ACTIONS = {
         const { joinCode, isReopened } = model.householdOf(name);
         return !joinCode && !isReopened && isAllOn(model, name) && model.people.storingOpenNetwork.size === 0;
       }),
-    tell: ({ computer }) => `${computer} makes its network private, and any other computers follow.`,
+    tell: ({ computer }) =>
+      `${computer} makes its network private, which closes any other computers until they follow.`,
     async run(world, { computer }) {
       const { house, model } = world;
       const household = model.householdOf(computer);
       const code = (await house.client(computer).api('POST /api/network/close')).code as string;
       household.joinCode = code;
+      for (const { name } of model.othersOf(computer)) await checkClosed(world, name);
+
       for (const { name } of [model.computer(computer), ...model.othersOf(computer)]) {
         if (name !== computer) await house.client(name).api('POST /api/network/join', { body: { code } });
         household.founders.add(name);

@@ -28,19 +28,14 @@ appTest('an unticked computer stays open, and one click reopens a closed one', a
   await button(page, 'Make private').click();
   await dialog.getByRole('switch', { name: 'nas' }).uncheck();
   await dialog.getByLabel('Password').fill(PASSWORD);
-  await page.screenshot({ path: '/tmp/private-1.png' });
   await button(dialog, 'Make private').click();
   await dialog.getByText('attic: Closed until it joins.').waitFor();
   await dialog.getByText('nas: Still open to everyone.').waitFor();
-  await page.screenshot({ path: '/tmp/private-2.png' });
 
   await phone.getByText('desk made the house private, so attic is closed.').waitFor();
-  await phone.screenshot({ path: '/tmp/private-3.png' });
   t.equal(await phone.getByText('Diary').count(), 0);
 
   const own = await watch.visit(attic.peer.httpUrl, { name: 'Anna', loginLink: attic.peer.loginLink(), device: PHONE });
-  await button(own, 'Stay open').waitFor();
-  await own.screenshot({ path: '/tmp/private-4.png' });
   await button(own, 'Stay open').click();
   await own.getByText('attic is closed').waitFor({ state: 'detached' });
   await phone.locator('main').getByRole('link', { name: 'Diary' }).waitFor();

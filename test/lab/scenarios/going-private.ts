@@ -8,7 +8,7 @@ import { findChromium } from '../../fixtures/chromium.ts';
 import { PASSWORD } from '../../fixtures/private-house.ts';
 import { avahiMissing, startAvahi } from '../avahi.ts';
 import { openBrowser, openPage } from '../browser.ts';
-import { curl } from '../curl.ts';
+import { curl, type Fetched } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { apiOf, command, type Peer, programMissing, startPeer, status } from '../peers.ts';
@@ -43,13 +43,18 @@ t.test('a house of three goes private with one computer off', { skip: missing },
   await startAvahi(phone);
   const start = (host: Host, name: string): Promise<Peer> => startPeer(host, { name, folders: [] });
 
+  const sharedAddress = async (): Promise<string | undefined> =>
+    (await phone.exec('avahi-resolve', ['-4', '-n', SHARED_NAME])).stdout.trim().split('\t')[1];
   const sharedNameLeadsTo = ({ name, host }: Peer): Promise<unknown> =>
-    until(
-      `${SHARED_NAME} leads to ${name}`,
-      () => phone.exec('avahi-resolve', ['-4', '-n', SHARED_NAME]),
-      ({ stdout }) => stdout.trim().endsWith(`\t${host.address}`),
-    );
-  const readPlaylists = (host: string) => curl(phone, `${urlOf(host)}/api/playlists`);
+    until(`${SHARED_NAME} leads to ${name}`, sharedAddress, (address) => address === host.address);
+
+  /** The lab's curl can't look up .local names, so Avahi does that for it. */
+  const read = async (host: string, path: string): Promise<Fetched> => {
+    if (host !== SHARED_NAME) return curl(phone, urlOf(host) + path);
+    const { value: address } = await until(`${SHARED_NAME} resolves`, sharedAddress, Boolean);
+    return curl(phone, urlOf(host) + path, '--resolve', `${SHARED_NAME}:7700:${address}`);
+  };
+  const readPlaylists = (host: string): Promise<Fetched> => read(host, '/api/playlists');
 
   // The computer that starts first holds the shared address.
   const attic = await start(atticHost, 'attic');
@@ -93,9 +98,9 @@ t.test('a house of three goes private with one computer off', { skip: missing },
 
   await t.test('no phone reads a playlist from a computer that was on', async (t) => {
     for (const host of [SHARED_NAME, atticHost.address, deskHost.address]) {
-      t.notMatch((await readPlaylists(host)).body, 'Diary', host);
-      const app = await curl(phone, `${urlOf(host)}/rest/getPlaylists?f=json&u=Anna&p=${appPassword}`);
-      t.notMatch(app.body, 'Diary', `a music app at ${host}`);
+      t.equal((await readPlaylists(host)).status, 403, host);
+      const app = await read(host, `/rest/getPlaylists?f=json&u=Anna&p=${appPassword}`);
+      t.match(app.body, '"status":"failed"', `a music app at ${host}`);
     }
 
     await visitor.getByRole('heading', { name: 'This house is now private' }).waitFor();

@@ -1,7 +1,7 @@
-// A playlist's cover away from home, the banners while joining a house, and how a restore counts.
+// A playlist's cover away from home, the banners while a house goes private, and how a restore counts.
 import { BEST_OF, STANDARD, writeAlbum } from '../fixtures/music/album-files.ts';
 import { settledPeer } from '../fixtures/peer.ts';
-import { addPeople, asMachine, PASSWORD } from '../fixtures/private-house.ts';
+import { asMachine, PASSWORD } from '../fixtures/private-house.ts';
 import { computer, protectedSongs } from '../fixtures/computer.ts';
 import { eventually } from '../fixtures/clients/listener.ts';
 import { home } from '../fixtures/whole-peer.ts';
@@ -53,17 +53,12 @@ appTest('a downloaded playlist keeps its chosen cover away from home', async (t)
   t.strictSame(phone.errors, []);
 });
 
-appTest('the warning about a login without a name waits until joining has ended', async (t, watch) => {
-  const kitchen = await settledPeer(t, await home(t), { name: 'kitchen', http: { port: 0 } });
+appTest('the warning about a login without a name waits until the house has its owner', async (t, watch) => {
   const laptop = await settledPeer(t, await home(t), { name: 'laptop' });
-  await eventually(async () => (await asMachine(laptop, '/api/computers')).json.length, 2);
-  await kitchen.core.network.close({ newKey: false });
-  await addPeople(kitchen, { Ana: 'owner' });
-  const page = await watch.visit(`${laptop.httpUrl}/playlists`, { name: 'Ana', loginLink: laptop.loginLink() });
+  const page = await watch.visit(`${laptop.httpUrl}/house`, { name: 'Ana', loginLink: laptop.loginLink() });
   const warning = page.getByText('logged in without a name');
-  await page.getByRole('button', { name: 'Add laptop' }).first().click();
-  await page.locator('dialog [name=name]').fill('Ana');
-  await page.locator('dialog [name=password]').fill(PASSWORD);
+  await page.getByRole('button', { name: 'Make private' }).click();
+  await page.getByRole('dialog').getByLabel('Password').fill(PASSWORD);
 
   const release = await hold(page, '**/api/login');
   const accounts = page.waitForResponse(
@@ -74,7 +69,7 @@ appTest('the warning about a login without a name waits until joining has ended'
   await drawn(page);
   t.equal(await warning.count(), 0);
   release();
-  await page.getByText('laptop has joined your private house').waitFor();
+  await page.getByText('You’re logged in as Ana.').waitFor();
   t.equal(await warning.count(), 0);
 
   await watch.visit(`${laptop.httpUrl}/playlists`, { loginLink: laptop.loginLink(), page });

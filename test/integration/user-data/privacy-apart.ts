@@ -37,7 +37,7 @@ t.test('a restriction beats a busier computer, moves to another household, and c
   t.strictSame(await settingsOn(quiet), PRIVATE);
 
   await quiet.peer.stop();
-  await busy.peer.core.network.close({ newKey: false });
+  await busy.peer.core.network.close({ newKey: false, others: [] });
   const partner = await privateHouse(t, { Nora: 'owner' });
   const code = (await partner.core.network.show()).code as string;
   t.match(await busy.run('house', 'join', code, '--bring', '--yes'), { code: 0 });

@@ -5,6 +5,7 @@ import t, { type Test } from 'tap';
 import type { NetworkJson } from '../../../lib/api/network.ts';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import type { Perimeter } from '../../../peer/transport/perimeter.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { busyComputer, type Computer, computer } from '../../fixtures/computer.ts';
@@ -97,7 +98,8 @@ t.test('a new computer gets nothing from a closed one', async (t) => {
   await desk.api.post('network/close', {});
   const visitor = await busyComputer(t, 'visitor');
   const { neighbours } = await attic.peer.core.session();
-  const admits = t.capture(neighbours.perimeter, 'admits', neighbours.perimeter.admits);
+  const perimeter = neighbours.perimeter as Perimeter;
+  const admits = t.capture(perimeter, 'admits', perimeter.admits);
   await visitor.api.act('playlists', { name: 'Graffiti' });
   await until('the visitor has tried to connect', admits, (calls) => calls.length > 0);
   t.notOk(neighbours.isLinked(visitor.peer.core.id));

@@ -177,7 +177,8 @@ export class Undo {
       this.#credit(from.id, 'playlistSongs', countInLibrary([...shared], contents));
     }
     this.#removed.playlistSongs += countInLibrary(removed, contents);
-    if (created && heirs[0]) this.#credit(heirs[0].from.id, 'playlists', 1);
+    // Every heir owns the playlist, but only the oldest counts it.
+    if (created && heirs[0] && own === recorded[0]) this.#credit(heirs[0].from.id, 'playlists', 1);
 
     if (created && heirs.length === 0) {
       const isUntouched = removed.length === present.length && unchanged && !isSharedSince(created, playlist);

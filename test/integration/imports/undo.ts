@@ -189,7 +189,8 @@ t.test('a restore brings back the undone like of a missing song, even if the son
   const file = join(attic.data, '../backup.gz');
   await attic.run('backup', file);
   const undoAndRestore = async (expected: object): Promise<void> => {
-    t.equal((await undo(attic, id)).removed.likes, 1);
+    await undo(attic, id);
+    t.strictSame(await dataOf(attic), NOTHING);
     t.has(await attic.peer.core.backups.merge(file), { added: { likes: 1 }, skipped: { changedSince: 0 } });
     await eventually(() => dataOf(attic), { ...NOTHING, ...expected });
     t.has(await attic.peer.core.backups.merge(file), { hadEverything: true });

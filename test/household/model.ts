@@ -128,6 +128,12 @@ export class Model {
     return this.backupDisks.filter(({ network }) => network === this.computer(computer).network);
   }
 
+  /** Whether a backup disk may have been last used by a computer that was forgotten, so that nobody lists it. */
+  mayBeUnlisted(disk: BackupDisk): boolean {
+    const departed = disk.network === undefined ? undefined : this.networks[disk.network]?.departed;
+    return !this.isConnected(disk) && Boolean(departed?.size);
+  }
+
   /** Whether a backup disk is plugged into a running computer of the house that uses it. */
   isConnected({ computer, port, network }: BackupDisk): boolean {
     return port !== undefined && this.online.some((one) => one.name === computer && one.network === network);

@@ -47,7 +47,8 @@ function wrongLists({ model }: World, views: ReadonlyMap<string, View>): Breach[
   };
   return [...views].flatMap(([name, view]) => {
     const listed = textOf(view.backupDisks);
-    const expected = textOf(model.backupDisksOf(name));
+    const isListed = (disk: BackupDisk): boolean => view.backupDisks.some(({ id }) => id === disk.id);
+    const expected = textOf(model.backupDisksOf(name).filter((disk) => isListed(disk) || !model.mayBeUnlisted(disk)));
     return listed === expected ? [] : { rule: 'agreement', text: `${name} lists ${listed} instead of ${expected}.` };
   });
 }

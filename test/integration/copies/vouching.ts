@@ -57,7 +57,11 @@ t.test('retire copies the songs on a backup disk to its computer', async (t) => 
 
 t.test("a retired computer's songs are only on a backup disk while nothing else has them", async (t) => {
   const { desk, laptop } = await houseWithDisk(t);
-  const onlyThere = async (): Promise<number[]> => (await caughtUp(desk)).map((disk) => disk.onlyThere);
+  const onlyThere = async (): Promise<number[] | undefined> => {
+    await settled(desk);
+    const { copies }: StatusJson = await desk.api.get('status');
+    return copies?.protection?.backupDisks?.map((disk) => disk.onlyThere);
+  };
   await retire(laptop);
   await laptop.peer.stop();
   t.strictSame(await onlyThere(), [0], 'the cache has them too');

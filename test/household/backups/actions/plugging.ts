@@ -207,6 +207,8 @@ export const PLUGGING_ACTIONS = {
     async run(world, { computer, disk: name }) {
       const { house, model } = world;
       const disk = model.backupDisk(name);
+      if (model.mayBeUnlisted(disk) && !(await reportOn(world, { ...disk, computer }))) return "It doesn't list it.";
+
       await house.client(computer).api('POST /api/storage/disks/forget', { body: { id: disk.id as string } });
       await synced(world);
       await house.time.until(async () => {
@@ -217,6 +219,7 @@ export const PLUGGING_ACTIONS = {
       });
       await house.time.pause();
       house.giveUp(disk);
+      return undefined;
     },
   }),
 

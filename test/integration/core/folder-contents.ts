@@ -151,8 +151,8 @@ t.test(
 
     const named = ({ events }: Computer) => events.flatMap(({ event, path }) => (event === 'left-out' ? path : []));
     const warnings = async ({ peer }: Computer) => {
-      const { trash } = await peer.core.status();
-      return { leftOut: trash?.leftOut?.songs, deleted: trash?.massDeletion?.songs };
+      const { trash } = await peer.core.session();
+      return { leftOut: trash.leftOutCount || undefined, deleted: trash.massDeletion?.songs };
     };
     let attic = await computer(t, 'attic', folders);
     t.strictSame(named(attic), [lessons]);

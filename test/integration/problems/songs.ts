@@ -94,7 +94,8 @@ t.test('an attic with music, and a hall with its copies', async (t) => {
       computer: { name: 'attic' },
     });
     await expectOnly(t, hall, ['unreadable-folders']);
-    for (const name of ['status', 'safe']) t.match((await hall.run(name)).stdout, /gone for good.*restore --copy-only/);
+    for (const name of ['status', 'safe'])
+      t.match((await hall.run(name)).stdout, /gone for good.*attic.*restore --computer/);
     await rename(`${attic.music} away`, attic.music);
     await attic.api.post('folders/rescan', {});
     await expectFixed(t, hall, 'unreadable-folders', 'check-folders');

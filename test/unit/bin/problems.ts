@@ -132,7 +132,7 @@ t.test("one problem doesn't hide an unrelated one, and the most pressing comes f
   t.strictSame(kinds, ['damaged-files', 'copy-only', 'trash-at-risk', 'no-copy']);
   t.strictSame(house({ ...unreadable(1), copyOnly: { songs: 1 } }).kinds, ['unreadable-folders']);
   t.strictSame(house({ ...unreadable(1), copyOnly: { songs: 2 } }).kinds, ['unreadable-folders', 'copy-only']);
-  t.notMatch(house(unreadable(1)).text, /--copy-only/, 'without copies, there is nothing to restore');
+  t.notMatch(house(unreadable(1)).text, /restore --/, 'without copies, there is nothing to restore');
 });
 
 t.test('lost songs are listed once, and their folder is not called unreadable', async (t) => {

@@ -1,5 +1,5 @@
 // Artists' pictures between whole peers: copies, restores and music apps.
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { artistPictureId, coverId } from '../../../lib/music/sidecars.ts';
@@ -121,8 +121,7 @@ t.test('a copy shows and restores a picture that was added later, while its comp
   t.strictSame(await bytesOf(app.send('getCoverArt', { id: `co-${COVERS[0]}` })), ADA);
   t.strictSame(await bytesOf(app.send('getCoverArt', { id: `co-${COVERS[1]}` })), BEN);
   await restore(attic, '--computer', 'holder', '--to', to);
-  t.strictSame(await readFile(join(to, 'Åda/artist.png')), ADA);
-  t.equal(Object.keys(await hashesIn(to)).length, 4);
+  t.strictSame(await hashesIn(to), files);
 
   await rm(join(folders.music, 'Åda'), { recursive: true });
   const again = await computer(t, 'holder', folders);

@@ -157,13 +157,9 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
   await writeFile(join(to, 'Updraft (flac)', 'String.flac'), 'mine');
   t.match(await hall.run('restore', '--computer', 'nas', '--to', to), { code: 0, stdout: /Restored 9 of 9 songs/ });
   const restored = await hashesIn(to);
-  const audio = (hashes: Record<string, string>): string[] =>
-    Object.entries(hashes)
-      .flatMap(([path, hash]) => (path.endsWith('.cue') || path.endsWith('Updraft (flac)/String.flac') ? [] : hash))
-      .sort();
-  t.strictSame(audio(restored), audio(before));
+  const { 'Updraft (flac)/String (2).flac': numbered, ...others } = restored;
+  t.strictSame({ ...others, 'Updraft (flac)/String.flac': numbered }, before);
   t.equal(await readFile(join(to, 'Updraft (flac)', 'String.flac'), 'utf8'), 'mine');
-  t.hasProps(restored, ['Updraft (flac)/String (2).flac', 'odd.ogg', 'image/CDImage.cue']);
 
   await rm(join(to, 'Updraft (flac)', 'Gust.flac'));
   t.match(
@@ -259,7 +255,7 @@ t.test("a cancelled restore leaves no partial file, and another computer's tags 
 
   t.match(
     (await hall.run('restore', '--computer', 'nas', '--to', to)).stdout,
-    /tags of another computer's file.*\n {2}A.B.Ours.flac/,
+    /tags of another computer's file.*\n {2}song.flac/,
   );
-  t.ok(theirs.equals(await readFile(join(to, 'A', 'B', 'Ours.flac'))));
+  t.ok(theirs.equals(await readFile(join(to, 'song.flac'))));
 });

@@ -9,7 +9,7 @@ export const TRASH_FAULTS: readonly Mutation[] = [
     name: 'unshared-song-is-sent',
     why: 'Any computer gets the copies of a song that is no longer shared.',
     patches: [{ file: 'peer/copies/trash/withheld-songs.ts', find: '!sharers.includes(asker)', replace: 'false' }],
-    trace: { file: 'recovery/withheld-songs', claim: 'a copy is only sent to the computer that stopped sharing' },
+    trace: { file: 'recovery/withheld-songs', claim: 'is only sent to the computer that stopped sharing' },
   },
   {
     name: 'partial-emptying-writes-time',

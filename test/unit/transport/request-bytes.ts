@@ -110,7 +110,7 @@ t.test('follow-playlist sends the hashes of either a path or a copy', async (t) 
 
 t.test('put-back sends its songs as bytes', async (t) => {
   const { members } = expecting(t, [['put-back', [idToBytes(SONG), false], [1, 2, null, '']]], { assertions: 1 });
-  const session = async () => ({ members, catalog: { complete: ignore }, trash: { settled: ignore, songs: [] } });
+  const session = async () => ({ members, catalog: { complete: ignore }, trash: { songsIn: async () => [] } });
   const trashed = { list: async () => [{ id: SONG, computer: PEER }], refresh: ignore };
   const hooks = { uploadsInTrash: { trashed } };
   t.same(await new PutBack({ id: SELF, session, hooks } as never).run([SONG]), done(1, 2));

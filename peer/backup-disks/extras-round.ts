@@ -4,11 +4,12 @@
 // 2. The others are recognised by their contents, as after a rename, or else written as far as they fit.
 // 3. Those that were replaced or deleted move to Deleted.
 // 4. If songs are waiting for space, extras whose originals still exist make way for them.
+import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../lib/ids.ts';
-import { type IndexedExtra, isInMusic } from '../../storage/backup-disk/entry.ts';
+import { type IndexedExtra, type IndexedSidecar, isInMusic } from '../../storage/backup-disk/entry.ts';
 import type { ExtraOrigin } from '../../storage/backup-disk/extra-entry.ts';
 import type { Staged } from '../../storage/backup-disk/writer.ts';
 import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
@@ -19,7 +20,7 @@ import { readOriginal } from './library-source.ts';
 import { BATCH, type Workbench } from './placer.ts';
 import { Tidier } from './tidy.ts';
 import { AlbumsOnDisk, extrasThatYield, fateOfAlbum, mayMoveTo, originOn } from './extras-plan.ts';
-import type { Extra, OwnExtras } from './own-extras.ts';
+import { type Extra, EXTRAS_PER_TURN, type OwnExtras } from './own-extras.ts';
 
 export interface ExtrasOptions extends Pick<CatchUpOptions, 'catalog' | 'trash'> {
   readonly self: PeerId;
@@ -48,6 +49,7 @@ export class ExtrasRound {
   readonly #staged: Staged[] = [];
   readonly #moved: IndexedExtra[] = [];
   readonly #updated: IndexedExtra[] = [];
+  #sidecarsByName: Map<string, IndexedSidecar[]> | undefined;
   #hasFreedSpace = false;
 
   constructor(bench: Workbench, options: ExtrasOptions) {
@@ -61,7 +63,7 @@ export class ExtrasRound {
     if (wanted.length === 0 && this.#own.length === 0) return this.#result;
 
     const albums = new AlbumsOnDisk(this.#bench.backup.index);
-    const changed = this.#matchUnchanged(wanted, albums);
+    const changed = await this.#matchUnchanged(wanted, albums);
     await this.#flush();
     await this.#placeChanged(changed, albums, { mayWrite: songBytes.length === 0 });
 
@@ -79,9 +81,14 @@ export class ExtrasRound {
   }
 
   /** @returns the extras that have no entry with their stamp */
-  #matchUnchanged(wanted: readonly Extra[], albums: AlbumsOnDisk): Extra[] {
+  async #matchUnchanged(wanted: readonly Extra[], albums: AlbumsOnDisk): Promise<Extra[]> {
     const byStamp = groupBy(this.#own, (entry) => originOn(entry, this.#options.self)?.stamp);
-    return wanted.filter((extra) => !this.#reuse(extra, byStamp.get(extra.origin.stamp) ?? [], albums));
+    const changed: Extra[] = [];
+    for (const [i, extra] of wanted.entries()) {
+      if (i % EXTRAS_PER_TURN === 0) await setImmediate();
+      if (!this.#reuse(extra, byStamp.get(extra.origin.stamp) ?? [], albums)) changed.push(extra);
+    }
+    return changed;
   }
 
   /** Gives an extra one of the entries with its contents, and moves that if necessary. @returns whether any will do */
@@ -226,7 +233,8 @@ export class ExtrasRound {
   /** Whether a song has begun to use an extra as its cover or lyrics, which put a second copy on the disk. */
   async #isSidecarNow(entry: IndexedExtra): Promise<boolean> {
     const { backup } = this.#bench;
-    const sidecar = backup.index.sidecars.find((each) => each.name === entry.name && isInMusic(each));
+    this.#sidecarsByName ??= groupBy(backup.index.sidecars, ({ name }) => name);
+    const sidecar = this.#sidecarsByName.get(entry.name)?.find(isInMusic);
     return sidecar !== undefined && (await backup.isIntact({ ...entry, path: sidecar.path }));
   }
 

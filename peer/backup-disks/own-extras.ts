@@ -1,6 +1,7 @@
 // Finds this computer's extras among the files that are neither songs nor their sidecars. It reads no file, and asks a
 // disk for sizes and times again only after the scanner has looked at their folder.
 import { basename, dirname, join, relative, sep } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { codeOf } from '../../lib/errors.ts';
 import { contentId, type SongId } from '../../lib/ids.ts';
 import { fold } from '../../lib/music/fold.ts';
@@ -22,6 +23,9 @@ import { folderIdOf, folderNameOf } from '../copies/names/own-names.ts';
 const SUBFOLDERS_MAX = 2;
 /** Every extra's entry names this many songs, which is enough to tell a deleted album from a deleted song. */
 const SONGS_MAX = 4;
+
+/** Work on known extras waits for nothing, so it lets the heartbeats through after this many. */
+export const EXTRAS_PER_TURN = 500;
 
 export interface Extra {
   /** Its full path. */
@@ -54,6 +58,9 @@ async function markOf(folder: string): Promise<string> {
   const birthMs = await birthTimeOf(folder);
   return birthMs > 0 ? `born ${birthMs}` : `inode ${(await lstat(pathOnDisk(folder))).ino}`;
 }
+
+const ignoreAbsence = (error: unknown): Promise<never> | undefined =>
+  ['ENOENT', 'ENAMETOOLONG'].includes(codeOf(error) ?? '') ? undefined : Promise.reject(error);
 
 export class OwnExtras {
   readonly #options: OwnExtrasOptions;
@@ -104,7 +111,8 @@ export class OwnExtras {
     const roots = await scanner.roots();
     const unreadable = this.#unreadableFolders();
 
-    for (const path of scanner.otherFiles) {
+    for (const [i, path] of scanner.otherFiles.entries()) {
+      if (i % EXTRAS_PER_TURN === 0) await setImmediate();
       const root = isExtraName(path) && roots.find((each) => isBelow(path, each));
       const folder = root && !isWithin(path, unreadable) && this.#songFolderOf(path, root);
       if (!root || !folder) continue;
@@ -133,7 +141,9 @@ export class OwnExtras {
     if (!hasSongs && origin.songs.length > 0) return false;
 
     try {
-      await lstat(pathOnDisk(path)).catch((error: unknown) => codeOf(error) === 'ENOENT' || Promise.reject(error));
+      // This fails if the file's folder can't be read. iCloud leaves a stub in the place of a file that it has evicted.
+      const stub = join(dirname(path), `.${basename(path)}.icloud`);
+      if (await lstat(pathOnDisk(stub)).catch(ignoreAbsence)) return false;
       return (await markOf(folder)) === origin.albumMark;
     } catch {
       return false;

@@ -40,7 +40,9 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { catalog, roles, neighbours, replica, sharing } = session;
   const { chunks } = session.cache;
   const missingLibraries = session.people.libraryNames.missing();
-  const withoutBackup = session.savedExtras.computersWithout.filter((id) => id === self.id || !catalog.leaves(id));
+  const withoutBackup = session.savedExtras.computersWithout.filter(
+    (id) => id === self.id || !(catalog.leaves(id) || catalog.isForgotten(id)),
+  );
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: networkStatus(session, facts),

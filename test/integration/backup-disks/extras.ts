@@ -109,6 +109,14 @@ t.test('the extras of an album that is no longer shared leave Music with its son
   t.strictSame(await deletedOn(disk), MARSH);
 });
 
+t.test('an extra stays in Music when iCloud evicts it, and when most albums are deleted', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t, MUSIC);
+  await rename(join(laptop.music, 'Kites/notes.txt'), join(laptop.music, 'Kites/.notes.txt.icloud'));
+  for (const album of ['Reeds', 'Box']) await rm(join(laptop.music, album), { recursive: true });
+  t.match(await caughtUp(laptop), [{ heldSongs: 3 }]);
+  t.strictSame(await musicOn(disk), hashesOf(MUSIC));
+});
+
 t.test('a music disk that is unplugged, dead or restored without its extras deletes none', async (t) => {
   const { laptop, disk, parts } = await laptopWithDisk(t, MUSIC);
   await rename(laptop.music, join((await home(t)).music, 'unplugged'));

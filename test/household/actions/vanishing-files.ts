@@ -59,6 +59,17 @@ async function missingOn({ house }: World, computer: string): Promise<number> {
   return places.reduce((sum, { songs }) => sum + songs, 0);
 }
 
+/** Another computer's file may keep a song in the library, so the computer's own count has to be right too.
+ *  @param missing the number of songs that it has newly reported as missing @throws BreachError */
+function checkMissing(model: Model, files: readonly Holding[], missing: number): void {
+  const hasOtherFile = ({ computer, song }: Holding): boolean =>
+    model.originalsOn(computer).some((other) => other.song === song && !files.some(({ path }) => path === other.path));
+  const expected = files.filter((file) => file.isIntact && !hasOtherFile(file)).length;
+  if (missing >= expected) return;
+  const text = `Only ${missing} of ${expected} songs are reported as missing, although nobody deleted any.`;
+  throw new BreachError({ rule: 'loss', text });
+}
+
 /** Waits until a computer asks about no more songs than it did before the files went. */
 async function untilFound(world: World, computer: string, missingBefore: number): Promise<void> {
   await world.house.rescan(computer);
@@ -91,6 +102,7 @@ export const VANISHING_FILE_ACTIONS = {
       await restart(world, [computer]);
       await checkKept(world, [computer], files);
       const missing = (await missingOn(world, computer)) - missingBefore;
+      checkMissing(model, files, missing);
 
       renameSync(`${disk}.unplugged`, disk);
       await untilFound(world, computer, missingBefore);
@@ -136,6 +148,7 @@ export const VANISHING_FILE_ACTIONS = {
       await restart(world, computers);
       await checkKept(world, computers, files);
       const missing = (await missingOn(world, computer)) - missingBefore;
+      checkMissing(model, files, missing);
 
       moveBack(places, drive);
       await untilFound(world, computer, missingBefore);

@@ -32,7 +32,7 @@ appTest('the computer login warns that it shows private data, until an account l
   const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Diary', visibility: 'private' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Road trip' });
-  const page = await watch.visit(peer.httpUrl, { name: 'Anna', loginLink: peer.loginLink() });
+  const page = await watch.visit(`${peer.httpUrl}/playlists`, { loginLink: peer.loginLink() });
   await page.getByRole('link', { name: 'Diary' }).first().waitFor();
   await button(page, 'Log in as yourself').click();
   watch.expect(REFUSED);

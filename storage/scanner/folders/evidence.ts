@@ -36,16 +36,23 @@ export interface MissingFile {
   readonly isDeadLink: boolean;
 }
 
+const isSameFile = ({ known, seen }: Survivor): boolean => known.inode === seen.inode && known.ctimeMs === seen.ctimeMs;
+
 /** Whether a file shows that its place is still on the same disk. A copy or a restored file doesn't, although it may
  *  have the same path, size and time. */
-function isWitness({ known, seen }: Survivor, { history }: PlaceFacts): boolean {
+function isWitness(survivor: Survivor, { history }: PlaceFacts): boolean {
+  const { known, seen } = survivor;
   // A file whose tags are due to be read again has no ctime in the index, and so never counts as unchanged. Its inode
   // alone proves nothing, because a new disk may repeat the numbers.
   if (known.lostFrom !== undefined || seen.isOnOtherDisk || !isUnchanged(known, seen)) return false;
 
   // On exFAT, a restored file also passes for unchanged.
-  return history !== 'was-away' || (known.inode === seen.inode && known.ctimeMs === seen.ctimeMs);
+  return history !== 'was-away' || isSameFile(survivor);
 }
+
+/** Whether a place may be on a new disk although it has witnesses, because those could be restored files on exFAT. */
+export const mayBeOtherDisk = ({ history, survivors }: PlaceFacts): boolean =>
+  history !== 'stayed' && !survivors.some(isSameFile);
 
 /** @returns the judge of the files that are missing from this place */
 export function judgeOf(place: PlaceFacts): (file: MissingFile) => Verdict {

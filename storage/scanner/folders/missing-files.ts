@@ -3,7 +3,7 @@ import { dirname, resolve, sep } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { type DiskOf, UNKNOWN_DISK } from '../../disks/disk.ts';
 import { lookUpStats } from '../../gate/look-up.ts';
-import { judgeOf, type PlaceFacts, type Survivor } from './evidence.ts';
+import { judgeOf, mayBeOtherDisk, type PlaceFacts, type Survivor } from './evidence.ts';
 import { type FileIndex, isAlike } from './file-index.ts';
 import type { Findings } from './folder-look.ts';
 import { DISK_AWAY, type Problem, reasonOf, ROOT_AWAY } from './folder.ts';
@@ -73,6 +73,7 @@ interface PlaceJudgement extends Pick<Judgement, 'away' | 'gone'> {
   readonly lost: readonly [path: string, place: string][];
   /** The songs among `gone` that nobody saw going. */
   readonly unwatched: readonly string[];
+  readonly mayBeReplaced: boolean;
 }
 
 export class MissingFiles {
@@ -161,13 +162,14 @@ export class MissingFiles {
     };
   }
 
-  /** A share may be a pool of drives, and so may a disk that the system can't identify, such as mergerfs. */
+  /** A share may be a pool of drives, and so may a disk that the system can't identify, such as mergerfs. A
+   *  disk that may have been replaced is just as unknown. */
   async #vanishedFromPools(places: readonly PlaceJudgement[]): Promise<Judgement['vanished']> {
     const { diskOf } = this.#options;
     const byDisk = new Map<string, Map<string, string>>();
-    for (const { place, unwatched } of places) {
+    for (const { place, unwatched, mayBeReplaced } of places) {
       const disk = unwatched.length > 0 && (await diskOf?.(place).catch(() => UNKNOWN_DISK));
-      if (!disk || (!disk.isShare && disk.ids.length > 0)) continue;
+      if (!disk || (!disk.isShare && disk.ids.length > 0 && !mayBeReplaced)) continue;
       const songs = byDisk.getOrInsert(`${disk.ids.toSorted().join()} ${disk.volume}`, new Map());
       for (const path of unwatched) songs.set(path, place);
     }
@@ -200,6 +202,7 @@ export class MissingFiles {
     const away = verdicts.get('away');
     return {
       place,
+      mayBeReplaced: mayBeOtherDisk(facts),
       unwatched: deleted.filter((path) => isSong(path) && !isConfirmed(path) && !wasWatched(path)),
       gone: [...deleted, ...lost.filter((path) => !isSong(path))],
       lost: [...newlyLost, ...changed.map(({ from }) => from).filter(isUnmarkedSong)].map((path) => [path, place]),

@@ -48,7 +48,7 @@ function pool(t: Test, songs: number, options: Partial<ScannerOptions> = {}) {
     return start();
   };
   const failDrive = (): void => renameSync(at('Pooled'), at('../failed'));
-  return { root, at, write, deleted, start, changeWhileStopped, failDrive };
+  return { root, at, write, files, deleted, start, changeWhileStopped, failDrive };
 }
 
 t.test('101 songs that vanish from a share are missing until they return or are given up', async (t) => {
@@ -79,6 +79,15 @@ for (const [where, disk, songs, missing] of [
     const scanner = await changeWhileStopped(failDrive);
     t.strictSame([scanner.lostPaths.size, deleted.length], [missing, songs - missing]);
   });
+
+t.test('songs are missing from a known drive whose other files may only have been restored, as on exFAT', async (t) => {
+  const { at, files, deleted, start, failDrive } = pool(t, 3, { vanishedSongsMax: 2, diskOf: async () => DRIVE });
+  await (await start()).close();
+  const kept = (await files.get(at('Kept/0.wav')))!;
+  await files.put({ ...kept, inode: kept.inode! + 1 }, null);
+  failDrive();
+  t.strictSame([(await start()).lostPaths.size, deleted], [3, []]);
+});
 
 for (const [vanishedSongsMax, expected] of [
   [2, { missing: 0, deleted: ['2.wav', '3.wav', '4.wav'] }],

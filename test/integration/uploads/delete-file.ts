@@ -146,10 +146,15 @@ t.test('a second hard link is deleted too, unless its bytes were changed in secr
   const { music } = folders;
   await fs.link(join(music, 'a/One.flac'), join(music, 'b/Hard.flac'));
   await fs.link(join(music, 'b/Two.flac'), join(music, 'c/Outside.txt'));
+  const download = join((await home(t)).music, 'One.flac');
+  await fs.link(join(music, 'a/One.flac'), download);
   const nas = await computer(t, 'nas', folders);
   await waitForSongs(nas, 2);
   const [first, second, edited] = await Promise.all(['One', 'Hard', 'Two'].map((name) => filesOf(nas, `${name}.flac`)));
 
+  // No scan follows a change outside the music folders, so the scanner still has the earlier ctime.
+  await settled(nas);
+  await fs.rm(download);
   t.match(await remove(nas, first ?? []), { state: 'done', songs: 1 });
   t.match(await remove(nas, second ?? []), { state: 'done', songs: 1 });
 

@@ -61,7 +61,7 @@ async function askWho(names: string): Promise<string> {
 /** @throws PeerError BAD_USAGE without a terminal, CANCELLED */
 async function askWhether(name: string): Promise<string> {
   if (!process.stdin.isTTY) throw refusal(`can't ask whether this is for ${printable(name)}`);
-  if (await agrees(`${printable(name)} is the only person in this house. Is that you?`)) return name;
+  if (await agrees(`This will be for ${printable(name)}. Is that you?`)) return name;
   return profileNamed(await askForText('Your name:')).name;
 }
 
@@ -73,7 +73,9 @@ export async function profileOf(client: Client, options: ProfileOptions, needs: 
 
   const profiles = await client.api('GET /api/profiles');
   const person = defaultPerson(profiles, options);
-  if (person.kind === 'remembered' || person.kind === 'username') return person.name;
+  if (person.kind === 'username') return person.name;
+  // A person who is remembered here was taken unasked, maybe by a command that only listed something.
+  if (person.kind === 'remembered' && !needs.asksFirst) return person.name;
   if (person.kind === 'several' && needs.isOptional) return systemProfile();
 
   const isAssumed = person.kind !== 'several' && !needs.asksFirst;

@@ -59,12 +59,16 @@ t.test('imports and scrobbling ask before they take the only person', { skip: te
   await run('like', 'alpha', '--profile', 'Anna');
   const file = join(data, '../Walk.m3u');
   await writeFile(file, '#EXTM3U\n#EXTINF:40,Nora Feld - Beta\nBeta.flac\n');
+  const refusal = { code: 2, stderr: /can't ask whether this is for Anna; add --profile/ };
+  t.match(await attempt('import', file), refusal);
+
+  t.match(await attempt('likes'), { stderr: /^Acting as Anna/ });
   for (const args of [
     ['import', file],
     ['playlist', 'import', file],
     ['scrobble', 'connect', 'listenbrainz'],
   ])
-    t.match(await attempt(...args), { code: 2, stderr: /can't ask whether this is for Anna; add --profile/ });
+    t.match(await attempt(...args), refusal, 'also after another command has taken her');
 
   t.match(await inTerminal(t, data, `import '${file}'`, 'n', 'Ben'), /Is that you\?[^]*Import for Ben/);
   t.match(await peer.core.people(({ playlists }) => playlists.all()), [{ owner: 'Ben' }]);

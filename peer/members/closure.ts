@@ -13,11 +13,11 @@ import type { Members } from './members.ts';
 const ATTEMPTS = 3;
 
 const REQUESTS = {
-  /** Returns whether the responder is closed now. */
+  /** Returns whether the responder is closed now. A `boot` of null takes the sender's earlier request back. */
   'house-private': {
     audience: 'house',
     timeoutMs: 3_000,
-    params: codec.tuple({ boot: codec.hexId<BootId>() }),
+    params: codec.tuple({ boot: codec.nullable(codec.hexId<BootId>()) }),
     value: codec.boolean,
   },
 } satisfies RequestTable;
@@ -73,8 +73,13 @@ export class Closure extends EventEmitter<{ change: [] }> {
   /** Asks the online members to close. @param only limits it to these @returns those that confirmed it */
   async closeOthers(only?: readonly PeerId[]): Promise<PeerId[]> {
     const asked = [...this.#options.members.online()].filter((peer) => only?.includes(peer) ?? true);
-    const areClosed = await Promise.all(asked.map((peer) => this.#ask(peer)));
+    const areClosed = await Promise.all(asked.map((peer) => this.#ask(peer, this.#options.bootId)));
     return asked.filter((_, index) => areClosed[index]);
+  }
+
+  /** Takes `closeOthers` back, because this computer couldn't leave the open network after all. */
+  async reopenOthers(): Promise<void> {
+    await Promise.all([...this.#options.members.online()].map((peer) => this.#ask(peer, null)));
   }
 
   async stayOpen(): Promise<void> {
@@ -84,21 +89,22 @@ export class Closure extends EventEmitter<{ change: [] }> {
     this.emit('change');
   }
 
-  async #ask(peer: PeerId): Promise<boolean> {
-    const { members, bootId } = this.#options;
-    const remote = callsTo(peer, REQUESTS, members);
+  async #ask(peer: PeerId, boot: BootId | null): Promise<boolean> {
+    const remote = callsTo(peer, REQUESTS, this.#options.members);
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
-      const isClosed = await remote['house-private']({ boot: bootId }).catch(() => undefined);
+      const isClosed = await remote['house-private']({ boot }).catch(() => undefined);
       if (isClosed !== undefined) return isClosed;
     }
     return false;
   }
 
-  async #closeFor(peer: PeerId, boot: BootId): Promise<boolean> {
+  async #closeFor(peer: PeerId, boot: BootId | null): Promise<boolean> {
     const { isOpen, members } = this.#options;
     if (!isOpen || this.isIgnored(peer)) return false;
-    await this.#setCloser({ peer, name: members.nameOf(peer), boot });
-    return true;
+
+    if (boot !== null) await this.#setCloser({ peer, name: members.nameOf(peer), boot });
+    else if (this.closer?.peer === peer) await this.#setCloser(undefined);
+    return this.closer !== undefined;
   }
 
   /** A heartbeat can be forged in an open network, so only a connection proves the return. */

@@ -1,5 +1,5 @@
 // Making a house private closes its other computers, until each joins or stays open.
-import { writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { NetworkJson } from '../../../lib/api/network.ts';
@@ -165,6 +165,19 @@ t.test('the others reopen when the computer that closed them returns, even if th
   await meet(desk, 1);
   await desk.api.post('network/close', {});
   t.ok(await isClosed(again), 'and can be closed again');
+});
+
+t.test("the others reopen if the house can't be made private after all", async (t) => {
+  const { desk, attic } = await houseOfTwo(t);
+  const settings = join(desk.data, 'settings.json');
+  await rm(settings, { force: true });
+  await mkdir(settings);
+  await t.rejects(desk.api.post('network/close', {}), /DISK_FULL/);
+  t.notOk(await isClosed(attic));
+
+  await rm(settings, { recursive: true });
+  await desk.api.post('network/close', {});
+  t.ok(await isClosed(attic));
 });
 
 t.test('--only-this closes nobody, and neither does the sight of a private computer', async (t) => {

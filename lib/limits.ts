@@ -485,6 +485,9 @@ export const IGNORE_PATTERN_WILDCARDS_MAX = 5;
 export const IGNORED_NAMES_TRIED_MAX = 20;
 /** Folders listed to find out whether a dot folder holds music. Music turns up within a few, and caches are endless. */
 export const DOT_FOLDER_LISTINGS_MAX = 50;
+/** Left-out files and folders that are searched for songs that have just gone, besides one for each song. Every
+ *  deletion pays for this, and an ignored folder may be endless. */
+export const MOVED_ASIDE_PLACES_MAX = 200;
 
 // --- music files (a file is as untrusted as a datagram: anybody can drop one into a folder)
 

@@ -1,5 +1,5 @@
 // What a computer stops sharing is only sent to that computer, and only listed where it or a copy is.
-import { rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
@@ -130,6 +130,40 @@ t.test('an ignore file withholds a song too, while a deleted one is sent', async
   await eventually(() => titlesInTrash(visitor), ['Diary']);
   await settled(laptop, hall, visitor);
   t.strictSame(await sent(hall, visitor, file), WITHOUT_THUMBNAIL);
+});
+
+t.test('a song that is moved to a place that is left out is withheld, unless that place only has a copy', async (t) => {
+  const { laptop, hall, folder, file } = await sharedMemo(t);
+  const visitor = await computer(t, 'visitor', undefined, NO_COPIES);
+  const song = join(folder, 'Diary.flac');
+  const ignored = join(laptop.music, 'Private');
+  await mkdir(join(ignored, 'Old'), { recursive: true });
+  await writeFile(join(ignored, '.nomedia'), '');
+  await laptop.api.post('folders/rescan', {});
+
+  const sentOnceGone = async (): Promise<string[]> => {
+    await eventually(() => titlesInTrash(hall), ['Diary']);
+    await settled(laptop, hall, visitor);
+    return sent(hall, visitor, file);
+  };
+
+  for (const [from, to] of [
+    [folder, join(laptop.music, '.memos')],
+    [song, join(folder, '.Diary.flac')],
+    [song, join(ignored, 'Old', 'Diary.flac')],
+  ] as const) {
+    await rename(from, to);
+    t.strictSame(await sentOnceGone(), [], to);
+    t.strictSame(await titlesInTrash(visitor), []);
+
+    await rename(to, from);
+    await hall.api.album('Memos', 1);
+    await settled(laptop, hall, visitor);
+  }
+
+  await cp(song, join(ignored, 'Diary.flac'), { preserveTimestamps: true });
+  await rm(song);
+  t.ok((await sentOnceGone()).includes('chunk'));
 });
 
 t.test('a song that another computer still shares is sent, but without the names of the withdrawn file', async (t) => {

@@ -17,6 +17,10 @@ import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import { cacheModeOf } from '../../backup-disks/storage-mode.ts';
 import type { Settings } from './settings.ts';
 
+/** The least default limit in a chosen folder. A stick or card is there for the copies, and a tenth of it would evict
+ *  most of them. */
+const CHOSEN_FOLDER_BYTES_MIN = 10e9;
+
 export interface CacheLocationOptions {
   readonly data: string;
   readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies'>;
@@ -169,8 +173,13 @@ export class CacheLocation {
   }
 
   async updateLimit(): Promise<void> {
-    this.cacheBytes = this.chosenBytes ?? (await defaultCacheBytes({ data: this.#options.data, folder: this.folder }));
+    this.cacheBytes = this.chosenBytes ?? (await this.#defaultBytes());
     const fullBytes = this.fullCopy ? await fullCopyBytes(this.folder).catch(() => 0) : 0;
     this.bytesMax = Math.max(this.cacheBytes, fullBytes);
+  }
+
+  async #defaultBytes(): Promise<number> {
+    const bytes = await defaultCacheBytes({ data: this.#options.data, folder: this.folder });
+    return this.folder === this.defaultFolder ? bytes : Math.max(bytes, CHOSEN_FOLDER_BYTES_MIN);
   }
 }

@@ -7,6 +7,7 @@ import { Lab } from '../lab.ts';
 import { command, programMissing, startPeer } from '../peers.ts';
 
 const LARGE = '/run/large-disk';
+const MEDIUM = '/run/medium-disk';
 const SMALL = '/run/small-disk';
 
 /** A tmpfs takes only the memory that its files need. */
@@ -17,6 +18,7 @@ function mount(folder: string, bytes: number): void {
 
 t.test('copies may take a tenth of the disk that holds them', { skip: skip || programMissing() }, async (t) => {
   mount(LARGE, 2e12);
+  mount(MEDIUM, 5e11);
   mount(SMALL, 6e9);
   const lab = await Lab.create({ name: 'default-space', hosts: 1 });
   t.teardown(() => lab.close());
@@ -25,8 +27,10 @@ t.test('copies may take a tenth of the disk that holds them', { skip: skip || pr
     Math.round(JSON.parse((await command(peer, ['storage', '--json'])).stdout).cacheBytes / 1e8) / 10;
 
   t.equal(await gigabytes(), 200);
+  await command(peer, ['storage', '--folder', MEDIUM]);
+  t.equal(await gigabytes(), 50);
   await command(peer, ['storage', '--folder', SMALL]);
-  t.equal(await gigabytes(), 0.6);
+  t.equal(await gigabytes(), 10, 'a small disk that was chosen for the copies keeps them');
   await command(peer, ['storage', '--cache', '1GB']);
   t.equal(await gigabytes(), 1, 'a limit that was set stays');
 });

@@ -182,7 +182,7 @@ export class ChunkCache {
 
   /** Free space that the cache could use if it had no limit. */
   get diskFreeBytes(): number {
-    return this.#disk.isNearlyFull ? 0 : Math.max(0, this.#disk.leftBytes);
+    return Math.max(0, this.#disk.leftBytes);
   }
 
   /** Says from now on which songs may go. Held songs stay whatever it says.

@@ -352,7 +352,8 @@ t.test('under the default limit, a nearly full disk gets no new songs and loses 
 
   freeShare = 0.049;
   t.notOk(await fillCache(cache, refused));
-  t.same([cache.roomFor('wanted'), cache.unusedBytes, cache.diskFreeBytes, cache.fits(1, 'wanted')], [0, 0, 0, false]);
+  t.same([cache.roomFor('wanted'), cache.unusedBytes, cache.fits(1, 'wanted')], [0, 0, false]);
+  t.ok(cache.diskFreeBytes > 0, 'the advice is to set a limit, which ends the pause, and not to get another disk');
   await cache.resize(BYTES_MAX, true);
   t.strictSame(cache.payloads(), [kept.payload]);
 

@@ -1,13 +1,11 @@
 // Finds out, before anything is written, whether deleted songs can return to this computer's music folders.
 import { dirname, join } from 'node:path';
 import { type PeerId, shortId } from '../../lib/ids.ts';
-import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { TrashScope } from '../copies/trash/trash.ts';
 import { Obstacle } from './outcome.ts';
 import type { LibraryRestoreOptions } from './library-restore.ts';
 import { type Plan, type PlannedFile, sourceOf } from './restore-plan.ts';
-import { checkDisksOf, type DeletedPlace } from './unplugged-disks.ts';
 import { checkWritable } from './writable-folder.ts';
 
 /** Any computer may ask for songs to be put back, so that must not share a song again that is no longer shared. */
@@ -27,13 +25,9 @@ export async function ownFilesIn(plan: Plan, self: PeerId, catalog: Pick<Catalog
 
 /** Throws if a song's copies can't be reached or its folder can't be written to. A song without any copy doesn't
  *  prevent the others from being put back. @throws Obstacle, and the system's errors */
-export async function checkPutBack(
-  { plan, session, destinationsOf, nameOf }: LibraryRestoreOptions,
-  files: Pick<FileStore, 'get' | 'removed'>,
-): Promise<void> {
+export async function checkPutBack({ plan, session, destinationsOf, nameOf }: LibraryRestoreOptions): Promise<void> {
   const { catalog, sharing } = await session();
   const folders = new Map<string, string>();
-  const places: DeletedPlace[] = [];
   for (const planned of plan.files) {
     const source = await sourceOf(planned, plan, catalog);
     const [provider] = source?.providers ?? [];
@@ -42,12 +36,8 @@ export async function checkPutBack(
     const destinations = isReached ? await destinationsOf?.(source) : undefined;
     if (!destinations) throw new Obstacle('offline', nameOf(provider) || shortId(provider));
     if (destinations.length === 0) throw new Obstacle('folder-missing');
-    for (const { root, name } of destinations) {
-      folders.set(name ? dirname(join(root, name.path)) : root, root);
-      if (name) places.push({ path: join(root, name.path), payload: source.planned.payload });
-    }
+    for (const { root, name } of destinations) folders.set(name ? dirname(join(root, name.path)) : root, root);
   }
 
-  await checkDisksOf(places, files);
   for (const [folder, root] of folders) await checkWritable(folder, { root });
 }

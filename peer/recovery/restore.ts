@@ -3,6 +3,7 @@
 // A request with `from` reads a backup disk. Any other is served from the library's copies, and restores the trash, the
 // songs of one computer or of one of this computer's folders, or the songs that exist only as copies. It writes into
 // the folder `to`, or with `inPlace` back into the music folders.
+import { join } from 'node:path';
 import { runHere, say, THIS_COMPUTER } from '../../lib/advice.ts';
 import type { RestoreJson, RestorePreviewJson, RestoreRequest } from '../../lib/api/recovery.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -42,6 +43,7 @@ import {
 } from './restore-plan.ts';
 import { type StoredFile, storedSource } from './stored-files.ts';
 import { failureText } from './target-folder.ts';
+import { isAnyUnplugged } from './unplugged-disks.ts';
 import { fullPathOf, isSharedIn, nearestExisting, withTypedFolders, writableFolder } from './writable-folder.ts';
 
 type FromDisk = RestoreRequest & { readonly from: string; readonly to: string };
@@ -173,7 +175,7 @@ export class Restore {
       throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
     });
     const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
-    await checkPutBack(options, this.#options.files);
+    await checkPutBack(options);
 
     const unlisted = songs.filter((song) => !listed.has(song) && !library.entry(song)?.exists).length;
     return async () => {
@@ -241,7 +243,12 @@ export class Restore {
       const names = await this.#namesOf(source, { roots });
       const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);
       const wasHere = holdings.some(({ origin }) => origin === self);
-      return names && destinationsInPlace(names, { self, roots, wasHere });
+      if (!names) return undefined;
+
+      const destinations = destinationsInPlace(names, { self, roots, wasHere });
+      const { payload } = source.planned;
+      const places = destinations.flatMap(({ root, name }) => (name ? { path: join(root, name.path), payload } : []));
+      return (await isAnyUnplugged(places, this.#options.files)) ? [] : destinations;
     };
     return { to: roots.join(', '), isShared: true, destinationsOf };
   }

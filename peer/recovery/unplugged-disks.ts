@@ -8,7 +8,6 @@ import { entriesOf } from '../../storage/gate/entries.ts';
 import { realpath, stat } from '../../storage/gate/fs.ts';
 import { isMusic } from '../../storage/scanner/folders/folder.ts';
 import { isBelow } from '../../storage/scanner/folders/is-below.ts';
-import { Obstacle } from './outcome.ts';
 
 export interface DeletedPlace {
   readonly path: string;
@@ -54,11 +53,12 @@ async function isUnplugged(
   return isBare(resolve(disk));
 }
 
-/** @throws Obstacle if the disk of any of these files is unplugged */
-export async function checkDisksOf(
+/** Whether the disk of any of these files is unplugged. */
+export async function isAnyUnplugged(
   places: readonly DeletedPlace[],
   files: Pick<FileStore, 'get' | 'removed'>,
-): Promise<void> {
+): Promise<boolean> {
   const onePerFolder = new Map(places.map((place) => [dirname(place.path), place]));
-  for (const place of onePerFolder.values()) if (await isUnplugged(place, files)) throw new Obstacle('folder-missing');
+  for (const place of onePerFolder.values()) if (await isUnplugged(place, files)) return true;
+  return false;
 }

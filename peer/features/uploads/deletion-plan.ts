@@ -10,7 +10,7 @@ import type { Library } from '../../../storage/library/library.ts';
 import { isBelow } from '../../../storage/scanner/folders/is-below.ts';
 import { Obstacle } from '../../recovery/outcome.ts';
 import { hasContentsOf } from '../../recovery/target-folder.ts';
-import { checkDisksOf, mountPointOf } from '../../recovery/unplugged-disks.ts';
+import { isAnyUnplugged, mountPointOf } from '../../recovery/unplugged-disks.ts';
 import { checkWritable } from '../../recovery/writable-folder.ts';
 import type { UploadContext } from './context.ts';
 import { statsOf } from './disk.ts';
@@ -38,7 +38,7 @@ export async function checkPlacesOf(files: readonly TrashFile[], { core, music }
     return { path: json.storedAs as string, payload: record?.payload, mountPoint };
   });
 
-  await checkDisksOf(places, music.files);
+  if (await isAnyUnplugged(places, music.files)) throw new Obstacle('folder-missing');
   await checkFoldersOf(
     places.map(({ path }) => path),
     music,

@@ -34,6 +34,7 @@ async function checkPutBack(t: Test, first: Computer, stick: Awaited<ReturnType<
   const nas = await computer(t, 'nas', first);
   const trash = await trashOf(nas);
   t.match(await putBack(nas, trash), REFUSED);
+  t.not((await nas.run('restore', '--deleted', '--in-place')).code, 0, 'the command refuses too');
   t.strictSame([await readdir(stick.folder), await trashOf(nas)], [[], trash]);
 
   stick.plugIn();

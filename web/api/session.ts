@@ -54,6 +54,9 @@ export const needsLogin = computed(() => {
   return needsPerson || (!open && !owner && user === null);
 });
 
+/** Whether the page shows a login or a closed computer instead of the app. */
+export const isShutOut = computed(() => needsLogin.value || session.value?.closed !== undefined);
+
 /** Whether this browser may use the library. */
 export const hasAccess = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);
 

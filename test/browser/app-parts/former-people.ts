@@ -30,6 +30,24 @@ appTest("inviting a removed person's name asks whether it is the same person", a
   await dialog.getByText('Invitation for Sam').waitFor();
 });
 
+appTest('logging out in one tab stops the music in another', async (t, watch) => {
+  const where = await home(t);
+  await writeFile(join(where.music, 'a.wav'), wav({ seconds: 120, tags: tags('Lantern') }));
+  const peer = await privateHouse(t, { Nora: 'owner' }, where);
+  watch.expect(REFUSED);
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Nora', password: PASSWORD });
+  await page.locator('main .song-title', { hasText: 'Lantern' }).dblclick();
+  await heardTo(page, 1);
+
+  const other = await page.context().newPage();
+  await other.goto(peer.httpUrl);
+  await chooseInPersonMenu(other, 'Log out');
+  await page.locator('[type=password]').waitFor();
+  await watch.settled(page);
+  t.equal(await page.evaluate('navigator.mediaSession.playbackState'), 'paused');
+  t.notMatch(await page.title(), 'Lantern');
+});
+
 appTest('logging out leaves nothing of what the person played or collected in the browser', async (t, watch) => {
   const where = await home(t);
   await writeFile(join(where.music, 'a.wav'), wav({ seconds: 120, tags: tags('Lantern') }));

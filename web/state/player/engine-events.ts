@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import { afterFailure, type Streak } from '../../../lib/playback/failures.ts';
 import { isPrimary, reportDelayMs, turnOf } from '../../../lib/playback/follower.ts';
-import { needsLogin, session } from '../../api/session.ts';
+import { isShutOut } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { isVisible } from '../../api/visibility.ts';
 import { showToast } from '../../components/toast.tsx';
@@ -138,8 +138,7 @@ engine.on((event) => {
 });
 
 // The page that asks for a login has no button to stop the music.
-needsLogin.subscribe((isLoggedOut) => isLoggedOut && engine.pause());
-session.subscribe((now) => now?.closed && engine.pause());
+isShutOut.subscribe((is) => is && engine.pause());
 
 function showProgress(): void {
   if (!isVisible.peek() || state.peek() === 'idle') return;

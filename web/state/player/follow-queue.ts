@@ -1,6 +1,7 @@
 // Makes the player follow the shared queue.
 import { effect } from '@preact/signals';
 import { actionFor } from '../../../lib/playback/follower.ts';
+import { isShutOut } from '../../api/session.ts';
 import { keepTime } from '../../api/time.ts';
 import { learnLoudness } from './levelling.ts';
 import * as queues from './queue.ts';
@@ -22,6 +23,9 @@ const TOLERANCE_SECONDS = 0.3;
 
 /** Makes the player match a queue that has changed on the peers. */
 export function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
+  // The peers refuse the report of this page's pause, so their queue still says that it is playing.
+  if (isShutOut.peek()) return;
+
   const previous = current.peek()?.id;
   queue.value = queues.queueOf(page, queue.peek());
   learnLoudness(page, queue.peek());

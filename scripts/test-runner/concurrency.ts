@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 
 /** The processes of each suite. Audio tests record in real time, so they run alone. */
-export const PROCESSES = { unit: 3, smoke: 1, integration: 5, browser: 2, lab: 4, audio: 1, package: 1, release: 1 };
+export const PROCESSES = { unit: 3, smoke: 1, integration: 4, browser: 2, lab: 4, audio: 1, package: 1, release: 1 };
 
 /** The tests of one file that may run at the same time. */
 export const TESTS_AT_ONCE = 2;

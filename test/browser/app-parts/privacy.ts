@@ -50,7 +50,7 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
   await press('Invite a person');
   await dialog.getByLabel('Name').fill('bo');
   await dialog
-    .getByRole('alert')
-    .getByText(/listening history of Bo, including private/)
+    .getByRole('radiogroup', { name: /Bo\b/ })
+    .getByText(/including private/)
     .waitFor();
 });

@@ -87,8 +87,12 @@ const INDEXING_POLL_MS = 500;
 /** The progress of a rebuild of the library, which the app waits for before it opens. */
 export const indexingPercent = signal<number | null>(null);
 
+/** Counts this page's logins, which outdate a session that was asked for before them. */
+let logins = 0;
+
 /** Asks who is logged in. */
 export async function openSession(): Promise<void> {
+  const loginsBefore = logins;
   let now = await api('GET /api/session');
   // Requests for the library would wait meanwhile, and use up the browser's connections.
   while (now.indexingPercent !== undefined) {
@@ -96,6 +100,8 @@ export async function openSession(): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, INDEXING_POLL_MS));
     now = await api('GET /api/session');
   }
+  if (logins !== loginsBefore) return openSession();
+
   indexingPercent.value = null;
   if (now.command !== undefined) setCommand(now.command);
   if (now.networkTags) networkTags.value = now.networkTags;
@@ -133,6 +139,7 @@ export async function refreshMachines(): Promise<void> {
 /** Throws ApiError for a wrong name or password. */
 export async function logIn(name: string, password: string): Promise<void> {
   session.value = await api('POST /api/login', { body: { name, password } });
+  logins += 1;
 }
 
 export async function logOut(): Promise<void> {

@@ -73,6 +73,7 @@ const ProfilesSchema = array(
         description:
           'True if its invitation was used twice, which locks both accounts. Invite or remove the person to clear it.',
       },
+      unlisted: { ...flag, description: 'True for a name that was removed while the house was open. Do not show it.' },
       formerAccount: {
         ...flag,
         description:

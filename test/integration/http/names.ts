@@ -11,7 +11,7 @@ import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
 const namesOn = async (peer: Peer): Promise<string[]> =>
-  (await asMachine(peer, '/api/profiles')).json.map(({ name }: { name: string }) => name);
+  (await asMachine(peer, '/api/profiles')).json.flatMap(({ name, unlisted }: any) => (unlisted ? [] : name));
 
 t.test('an account, an invitation or a rename cannot imitate a name with invisible characters', async (t) => {
   const peer = await privateHouse(t, { Fred: 'owner', Ben: 'member' });

@@ -113,7 +113,7 @@ const Invited = ({ invitation }: { readonly invitation: InvitationJson }): VNode
 /** The names of everyone who has listened here, apart from these. */
 function namesBesides(known: readonly { readonly name: string }[]): string[] {
   const taken = new Set([NOBODY, ...known.map(({ name }) => name)].map(comparable));
-  return profiles.value.map(({ name }) => name).filter((name) => !taken.has(comparable(name)));
+  return profiles.value.flatMap(({ name, unlisted }) => (unlisted || taken.has(comparable(name)) ? [] : name));
 }
 
 const inviteItem = (name: string): MenuItem => ({

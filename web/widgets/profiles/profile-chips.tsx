@@ -9,7 +9,7 @@ interface Props {
 }
 
 export function ProfileChips({ onChoose, except }: Props): VNode {
-  const people = profiles.value.filter(({ name }) => name !== NOBODY && name !== except);
+  const people = profiles.value.filter(({ name, unlisted }) => !unlisted && name !== NOBODY && name !== except);
   return (
     <>
       {people.map(({ name }) => (

@@ -39,7 +39,7 @@ t.test('pages hear of changes, bursts as few events, and the last one always', a
     while (!text.test(heard)) heard += (await reader.read()).value ?? '';
   };
   await until(/retry: \d+\n\n/);
-  t.equal(listeners.size, 1);
+  t.equal(listeners.size, 2, 'one sends the events, and one would end the response if the computer were closed');
   for (let i = 0; i < 1_000; i++) emit({ kind: 'catalog' });
   emit({ kind: 'members' });
   await until(/event: members\ndata: \{\}\n\n/);

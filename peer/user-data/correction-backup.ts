@@ -1,7 +1,7 @@
 // Backs up edits of songs, with the covers that they chose.
 import type { SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
-import { ROLES } from '../../storage/library/ids-before-edits.ts';
+import { ROLES } from '../../storage/library/former-ids/ids-before-edits.ts';
 import { isGroupingField } from '../../storage/library/manual-grouping.ts';
 import type { CorrectionTarget } from '../../storage/library/recordings.ts';
 import type { Change } from '../replication/transaction.ts';

@@ -1,11 +1,13 @@
 // Records the ids that a song's album and artists have before and after an edit, so that whatever refers to them follows any
-// number of renames (storage/library/ids-before-edits.ts). Undoing the edit leaves these records in place.
+// number of renames (storage/library/former-ids/ids-before-edits.ts). Undoing the edit leaves these records in place.
+//
+// Frozen: see storage/library/former-ids/README.md.
 import type { SongId } from '../../lib/ids.ts';
 import * as codec from '../../lib/records/codecs.ts';
 import { defineKey, idPart, oneOfPart, type PartsOf } from '../../lib/records/keys.ts';
 import { defineOpenValue } from '../../lib/records/values.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import { digitsOf, type FormerId, ROLES } from '../../storage/library/ids-before-edits.ts';
+import { digitsOf, type FormerId, ROLES } from '../../storage/library/former-ids/ids-before-edits.ts';
 import type { Field } from './correction-records.ts';
 
 export const FORMER_ID_KEY = defineKey('renamed', {

@@ -9,7 +9,7 @@ import {
   withVersions,
 } from './album-artist-genre.ts';
 import type { Genre } from './genres.ts';
-import { formerAlbumIdsOf } from './former-album-ids.ts';
+import { formerAlbumIdsOf } from './former-ids/former-album-ids.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import { type ReleaseDates, releaseDayIn } from '../../lib/music/release-day.ts';
 import { OTHER_SONGS } from './names.ts';

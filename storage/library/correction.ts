@@ -5,7 +5,7 @@ import { genresIn } from '../../lib/music/genre-list.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
 import { type CreditEdits, withEditedCredits } from './edited-credits.ts';
-import { type FormerId, idsBeforeEdits } from './ids-before-edits.ts';
+import { type FormerId, idsBeforeEdits } from './former-ids/ids-before-edits.ts';
 import { titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';

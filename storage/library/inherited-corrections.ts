@@ -45,7 +45,7 @@ export function correctionWithInherited(
 }
 
 /** Finds the heirs of these entries. Call it before and after changing them, and pass both to `changedHeirs`. */
-export function heirsOf(
+export function correctionHeirsOf(
   songs: Iterable<LibrarySong>,
   recordings: Recordings,
   corrections: Corrections | undefined,

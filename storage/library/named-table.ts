@@ -56,18 +56,18 @@ export class NamedTable<T extends View> {
 
   /** Like `get`, but also accepts a former id, under which apps, likes and ratings may know it. */
   find(id: string): T | undefined {
-    return this.get(id) ?? this.heirsOf(id)[0];
+    return this.get(id) ?? this.meantBy(id)[0];
   }
 
   /** Those that an id stands for, starting with the one that it opens. Only a former id can have several. */
-  heirsOf(id: string): readonly T[] {
+  meantBy(id: string): readonly T[] {
     const current = this.get(id);
     if (current) return [current];
     const known = this.#contested.get(id);
     if (known) return known;
 
     this.describeAll();
-    const claimants = this.rows.heirsOf(id).map((row) => this.at(row));
+    const claimants = this.rows.claimantsOf(id).map((row) => this.at(row));
     if (claimants.length < 2) return claimants;
 
     claimants.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1));

@@ -27,7 +27,7 @@ function isCopy(pairs: readonly Inheritance[], deletedFiles: number): boolean {
 }
 
 /** Yields the heirs of one album at a time, each of them once. @param paths deleted files that are still in the store */
-export async function* heirsOf(paths: readonly string[], store: FileStore): AsyncGenerator<Inheritance[]> {
+export async function* inheritancesFrom(paths: readonly string[], store: FileStore): AsyncGenerator<Inheritance[]> {
   const gone = new Set(paths);
   for (const folder of groupBy(paths, dirname).values()) {
     for (const album of groupBy((await store.getMany(folder)).filter(isOriginal), albumOf).values()) {

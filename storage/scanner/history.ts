@@ -2,7 +2,7 @@
 // store, and the other readings of its tags, which edits depend on.
 import type { FileDescription } from '../../lib/music/song.ts';
 import { withReadingsOf, withUnchangedReadings } from '../library/replaced-tags.ts';
-import { formerIdsOf } from './former-ids.ts';
+import { formerIdsOf } from '../library/former-ids/ids-before-retags.ts';
 import type { KnownFile } from './known-file.ts';
 
 type EarlierRecord = Pick<KnownFile, 'description' | 'cue' | 'sheetStamp'>;

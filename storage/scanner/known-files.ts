@@ -17,7 +17,7 @@ import type { StoredFile } from './earlier-reading.ts';
 import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { hasGrown } from './growth.ts';
-import { heirsOf, withHistoryOfHeir } from './heirs.ts';
+import { inheritancesFrom, withHistoryOfHeir } from './heirs.ts';
 import { withHistory, withReadingsInHouse } from './history.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
@@ -248,7 +248,7 @@ export class KnownFiles {
   }
 
   async *#inheritances(paths: readonly string[]): AsyncGenerator<Planned[]> {
-    for await (const album of heirsOf(paths, this.#options.store)) {
+    for await (const album of inheritancesFrom(paths, this.#options.store)) {
       yield album.flatMap(({ deleted, heir }): Planned | [] => {
         const { path, description, cue } = heir;
         const tracks = cue?.tracks.map((track, i) =>

@@ -3,7 +3,7 @@ import { join, parse } from 'node:path';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { isOriginal, type Original } from '../files/verify-original.ts';
 import type { FileIndex } from './folders/file-index.ts';
-import { heirsOf } from './heirs.ts';
+import { inheritancesFrom } from './heirs.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 
 /** Two rips or encodings of one song may differ by this much. */
@@ -49,7 +49,7 @@ export async function copiedAmong(
     if (twins.some(({ description }) => description.file === file.description.file)) copied.add(path);
   }
 
-  for await (const album of heirsOf(paths, store))
+  for await (const album of inheritancesFrom(paths, store))
     for (const { deleted, heir } of album) if (isGood(heir)) copied.add(deleted.path);
   return copied;
 }

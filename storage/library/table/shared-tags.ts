@@ -4,7 +4,7 @@ import { ownDiscTitle } from '../../../lib/music/disc-title.ts';
 import type { Contributor, Series } from '../../../lib/music/extended-tags.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { CorrectedFile } from '../correction.ts';
-import type { FormerId } from '../ids-before-edits.ts';
+import type { FormerId } from '../former-ids/ids-before-edits.ts';
 import { creditedArtists, isVarious, latinSpelling, VARIOUS_ARTISTS } from '../names.ts';
 import type { ManualGrouping } from '../manual-grouping.ts';
 

@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import { decodeHolding, encodeHolding, type FileDescription } from '../../../../lib/music/song.ts';
 import { systemClock } from '../../../../lib/time.ts';
 import { albumIdOf, artistIdOf } from '../../../../storage/library/names.ts';
-import { formerIdsOf } from '../../../../storage/scanner/former-ids.ts';
+import { formerIdsOf } from '../../../../storage/library/former-ids/ids-before-retags.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { m4a, opus, wav } from '../../../fixtures/audio.ts';

@@ -11,7 +11,7 @@ import type { Library } from '../../../../storage/library/library.ts';
 import { artistIdOf, NO_ARTIST, otherSongsIdOf } from '../../../../storage/library/names.ts';
 import { albumOrOthers } from '../../../../storage/library/other-songs.ts';
 import { fingerprintsOfNinth } from '../../../fixtures/parts/fingerprints.ts';
-import { formerIdsOf } from '../../../../storage/scanner/former-ids.ts';
+import { formerIdsOf } from '../../../../storage/library/former-ids/ids-before-retags.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { cueSheet } from '../../../fixtures/music/cue.ts';

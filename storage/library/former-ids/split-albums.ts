@@ -4,11 +4,13 @@
 //
 // A claim to a former id (former-album-ids.ts) isn't enough. Every edition claims the id of its artist and name, since
 // it may once have been the only one, and two self-titled albums never were one album.
-import type { Album, LibrarySong } from './album-artist-genre.ts';
-import { haveOtherTrackLists } from './grouping/editions.ts';
+//
+// Frozen: see README.md in this folder.
+import type { Album, LibrarySong } from '../album-artist-genre.ts';
+import { haveOtherTrackLists } from '../grouping/editions.ts';
 import { digitsOf } from './ids-before-edits.ts';
-import { isSplit } from './manual-grouping.ts';
-import { COLUMN } from './table/columns.ts';
+import { isSplit } from '../manual-grouping.ts';
+import { COLUMN } from '../table/columns.ts';
 
 const isSplitByHand = ({ songs }: Album): boolean => [...songs].some(({ albumTags }) => isSplit(albumTags.edition));
 

@@ -1,11 +1,13 @@
 // Albums and artists get their ids from their names, and apps keep those ids. So a file whose names change, because it
 // was retagged or because this version reads its tags better, lists the ids that it had before.
-import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../lib/limits.ts';
-import type { FileDetails } from '../../lib/music/file-details.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
-import { splitDisc } from '../../lib/music/names.ts';
-import { digitsOf } from '../library/ids-before-edits.ts';
-import { albumIdOf, artistIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
+//
+// Frozen: see README.md in this folder.
+import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import type { FileDetails } from '../../../lib/music/file-details.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { splitDisc } from '../../../lib/music/names.ts';
+import { digitsOf } from './ids-before-edits.ts';
+import { albumIdOf, artistIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../names.ts';
 
 type Described = Pick<FileDescription, 'tags' | 'details' | 'excerpt'>;
 

@@ -1,16 +1,18 @@
 // The ids that an album may have had. Apps store them, and likes, ratings and pins are stored under them.
 // An edition is one of several albums with the same artist and name. Its id is made with a mark: a text, such as its
 // year, that tells it from the others.
-import { splitDisc } from '../../lib/music/names.ts';
-import { isUnknownCd } from '../scanner/tags/path-words.ts';
-import type { LibrarySong } from './album-artist-genre.ts';
-import { fullDateOf, sharedDateOf } from './grouping/concerts.ts';
-import { editionMarkOf } from './grouping/editions.ts';
-import { folderCreditOf } from './grouping/scattered-albums.ts';
-import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
-import { type AlbumId, albumIdOf, artistIdOf, editionIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from './names.ts';
-import { formerSpokenIdsOf } from './spoken/former-spoken-ids.ts';
-import { COLUMN } from './table/columns.ts';
+//
+// Frozen: see README.md in this folder.
+import { splitDisc } from '../../../lib/music/names.ts';
+import { isUnknownCd } from '../../scanner/tags/path-words.ts';
+import type { LibrarySong } from '../album-artist-genre.ts';
+import { fullDateOf, sharedDateOf } from '../grouping/concerts.ts';
+import { editionMarkOf } from '../grouping/editions.ts';
+import { folderCreditOf } from '../grouping/scattered-albums.ts';
+import { isInMergedAlbum, versionMarksOf } from '../grouping/versions.ts';
+import { type AlbumId, albumIdOf, artistIdOf, editionIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../names.ts';
+import { formerSpokenIdsOf } from './former-spoken-ids.ts';
+import { COLUMN } from '../table/columns.ts';
 
 /** The marks that a song's edition may have had. Editions with the same mark are named after their first songs, so a
  *  song that may have been the first also gives marks with its id and its title. */

@@ -1,12 +1,14 @@
 // The ids that a book or show may have had while its files were on several albums: under the rules for music, which
 // releases up to 0.9 applied to it, or before its folder had the files that now name it.
+//
+// Frozen: see README.md in this folder.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { splitDisc } from '../../../lib/music/names.ts';
 import { editionMarkOf } from '../grouping/editions.ts';
 import { ownAlbumCredit } from '../grouping/folder-album.ts';
 import { type AlbumId, albumIdOf, editionIdOf, VARIOUS_ARTISTS } from '../names.ts';
 import type { Row } from '../table/row.ts';
-import { mayBeWholeBook, wholeBookMarkOf } from './whole-books.ts';
+import { mayBeWholeBook, wholeBookMarkOf } from '../spoken/whole-books.ts';
 
 const byPlace = (a: Row, b: Row): number => a.place - b.place || (a.id < b.id ? -1 : 1);
 

@@ -1,9 +1,11 @@
 // The ids that a song's album and artists had before edits. Ids are made from names, and likes, ratings, hidden marks,
 // pins, alarms and downloads are stored under them. All of those find their subject through the library, which leads
 // each former id to its heir (named-table.ts).
-import type { FileDescription } from '../../lib/music/song.ts';
-import { hasWeakAlbumArtist } from './edited-credits.ts';
-import { albumsOfTags, artistIdOf, creditedArtists } from './names.ts';
+//
+// Frozen: see README.md in this folder.
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { hasWeakAlbumArtist } from '../edited-credits.ts';
+import { albumsOfTags, artistIdOf, creditedArtists } from '../names.ts';
 
 export const ROLES = ['album', 'artist', 'albumArtist'] as const;
 

@@ -744,3 +744,6 @@ export const MEASURED_AHEAD_SONG_MS_MAX = 60 * 60_000;
 /** A backup disk's index has about 1 KB for each song. A line is longer only if it holds cue sheets.
  *  Bad sectors and power cuts leave far less junk in a copy than is read before giving up on it. */
 export const BACKUP_INDEX_BYTES_MAX = { file: 4e9, line: 2 * 1024 * 1024, junk: 16e6 };
+
+/** The songs that a reference to an album or artist stores. That is every track of most albums, in 256 bytes. */
+export const WITNESSES_MAX = 16;

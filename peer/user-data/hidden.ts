@@ -6,7 +6,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { MARK, type Thing } from './mark-records.ts';
-import { defineMarks } from './marks.ts';
+import { defineMarks, storingActions } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface HiddenThing extends Required<Thing> {
@@ -28,9 +28,7 @@ export const hidden = defineMarks({
       /** @param id that of a song or an artist */
       has: (profile: Profile, id: string): boolean => marks.get(profile, id) !== undefined,
 
-      albumsMarkedUnder: (profile: Profile, id: string) => marks.albumsMarkedUnder(profile, id),
-
-      isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
+      ...storingActions(marks),
 
       currentId: (thing: Thing): string => marks.currentId(thing),
 

@@ -11,7 +11,7 @@ import { playBackup } from './play-backup.ts';
 import { HEARD_KEYS } from './play-records.ts';
 import { Batches } from './imports/batches.ts';
 import { entriesField, type Entry, isListening, isMarkEntry, isPlayEntry } from './imports/entries.ts';
-import { isStillOwned, readMarks, type StoredMarks } from './imported-marks.ts';
+import { isStillOwned, markedIdOf, type MarkKinds, readMarks, type StoredMarks } from './imported-marks.ts';
 import { hasClearedPlays, ImportedPlays, type PlayKinds } from './imported-plays.ts';
 import { countsField, encodePart, HEADER_FIELDS, PART_KEY } from './imports/part-records.ts';
 
@@ -56,7 +56,7 @@ async function recount(profile: Profile, { people, count }: MergeContext<PlayKin
   count('plays', Math.max(0, total));
 }
 
-export const importBackup: Backup<PlayKinds, ImportRecord> = {
+export const importBackup: Backup<PlayKinds & MarkKinds, ImportRecord> = {
   parsers: { import: parseImport },
   async *export({ people }) {
     const { imports } = people;
@@ -67,7 +67,12 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
         const { lamport, clearedAt: _, ...fields } = part;
         const entries = part.entries
           .filter((entry) => !isListening(entry) || !hasClearedPlays(part, people))
-          .map((entry) => (isMarkEntry(entry) ? { ...entry, isOwned: isStillOwned(entry, lamport, marks) } : entry));
+          .map((entry) => {
+            if (!isMarkEntry(entry)) return entry;
+            // The mark itself is saved under the current id of its album or artist.
+            const id = markedIdOf(people, profile, entry) ?? entry.id;
+            return { ...entry, id, isOwned: isStillOwned(entry, lamport, marks) };
+          });
         yield { type: 'import', ...fields, entries, isLast: part === parts.at(-1) };
       }
     }

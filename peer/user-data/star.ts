@@ -3,7 +3,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { MARK, type Thing } from './mark-records.ts';
-import { defineMarks, type Marks } from './marks.ts';
+import { defineMarks, type Marks, storingActions } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface NamedStar {
@@ -25,9 +25,7 @@ export const stars = defineMarks({
     at: (profile: Profile, id: string, storedIds?: readonly SongId[]): WallClock | undefined =>
       marks.get(profile, id, storedIds)?.number,
 
-    albumsMarkedUnder: (profile: Profile, id: string) => marks.albumsMarkedUnder(profile, id),
-
-    isDecided: (profile: Profile, thing: Thing): boolean => marks.isDecided(profile, thing),
+    ...storingActions(marks),
 
     /** Starred songs of a person, the latest first. */
     of: (profile: Profile): readonly { readonly song: SongId; readonly at: WallClock }[] =>

@@ -66,8 +66,7 @@ export class NamedTable<T extends View> {
     const known = this.#contested.get(id);
     if (known) return known;
 
-    this.describeAll();
-    const claimants = this.rows.claimantsOf(id).map((row) => this.at(row));
+    const claimants = this.claimantsOf(id);
     if (claimants.length < 2) return claimants;
 
     claimants.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1));
@@ -75,6 +74,11 @@ export class NamedTable<T extends View> {
     const heirs = this.#options.heirsAmong?.(main) ?? main.slice(0, 1);
     this.#contested.set(id, heirs);
     return heirs;
+  }
+
+  claimantsOf(former: string): T[] {
+    this.describeAll();
+    return this.rows.claimantsOf(former).map((row) => this.at(row));
   }
 
   /** Taking over a few misfiled songs doesn't make an heir, if another has most of the rest. */

@@ -8,7 +8,14 @@ import type { Change } from '../../replication/transaction.ts';
 import { timedChanges } from '../../user-data/base/later-action.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { HISTORY_KEY } from '../../user-data/history.ts';
-import { isStillOwned, MARK_COUNTS, MARK_TYPES, markChange, readMarks } from '../../user-data/imported-marks.ts';
+import {
+  isStillOwned,
+  MARK_COUNTS,
+  MARK_TYPES,
+  markChanges,
+  marksOfType,
+  readMarks,
+} from '../../user-data/imported-marks.ts';
 import { hasClearedPlays, ImportedPlays } from '../../user-data/imported-plays.ts';
 import {
   AWAITED_MARKS,
@@ -146,9 +153,8 @@ export class Arrival {
   /** Resolves a waiting mark. It adds nothing if the person has such a mark already, or has removed it.
    *  @returns the entry that replaces the waiting one; undefined if nothing was found */
   #mark(waiting: WaitingMarkEntry, importedAt: WallClock): MarkEntry | undefined {
-    const { stars, ratings, hidden } = this.#people;
     const type = AWAITED_MARKS[waiting.type];
-    const marks = { star: stars, rating: ratings, hidden }[type];
+    const marks = marksOfType(this.#people, type);
 
     const things = this.#thingsFor(waiting);
     const decided = things.find((one) => marks.isDecided(this.#profile, one));
@@ -156,11 +162,12 @@ export class Arrival {
     if (thing === undefined) return undefined;
 
     const entry: MarkEntry = { type, ...thing, value: 'value' in waiting ? waiting.value : importedAt, isOwned: false };
-    const change = markChange(this.#profile, entry);
+    const changes = markChanges(this.#people, this.#profile, entry);
+    const change = changes.pop() as Change;
     if (decided || this.#pending.has(change.key)) return entry;
 
     // The mark has the time of the import, so it loses to a later choice that this computer hasn't heard of.
-    this.#add(timedChanges(change, importedAt, []));
+    this.#add([...changes, ...timedChanges(change, importedAt, [])]);
     return { ...entry, isOwned: true };
   }
 }

@@ -21,7 +21,7 @@ import { plainName } from '../../../lib/music/names.ts';
 import { labelOf } from '../../user-data/base/backup-line.ts';
 import { combinePlays } from '../../user-data/imports/combine-plays.ts';
 import type { MarkEntry, PlayEntry, WaitingEntry, WaitingNamedEntry } from '../../user-data/imports/entries.ts';
-import { MARK_COUNTS, MARK_TYPES, markChange } from '../../user-data/imported-marks.ts';
+import { MARK_COUNTS, MARK_TYPES, markChanges } from '../../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../../user-data/late-likes.ts';
 import { calledBy } from '../../user-data/playlists/files/entries.ts';
 import { isGenericTitle } from '../../user-data/playlists/files/store-title.ts';
@@ -247,7 +247,8 @@ export class Plan {
   #mark(mark: Omit<MarkEntry, 'isOwned'>, isKnown: boolean): Step {
     this.#tallies[MARK_COUNTS[mark.type]][isKnown ? 'known' : 'added'] += 1;
     const entry = { ...mark, value: whole(mark.value), isOwned: !isKnown };
-    return { changes: isKnown ? [] : [markChange(this.#options.header.profile, entry)], entries: [entry] };
+    const { people, header } = this.#options;
+    return { changes: isKnown ? [] : markChanges(people, header.profile, entry), entries: [entry] };
   }
 
   /** Whether the person has this mark, or an earlier import recorded it. */

@@ -2,6 +2,7 @@
 // again, so whatever the person has removed since stays removed.
 import type { SongId } from '../../../lib/ids.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
+import { markedIdOf } from '../../user-data/imported-marks.ts';
 import { isMarkEntry, type MarkEntry } from '../../user-data/imports/entries.ts';
 import type { Part } from '../../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../../user-data/late-likes.ts';
@@ -23,8 +24,11 @@ export interface RecordedMarks {
 
 /** Two imports may name different encodings of one recording, or an album before and after it was renamed. Marks are
  *  therefore compared by their subject. */
-export const subjectOf = (people: People, { what, id }: Omit<Mark, 'type'>): string =>
-  what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
+export function subjectOf(people: People, profile: Profile, mark: Mark): string {
+  const { what, id } = mark;
+  if (what === 'song') return people.recordings().idOf(id as SongId);
+  return markedIdOf(people, profile, mark) ?? people.imports.writer.albumOrArtist(id)?.id ?? id;
+}
 
 /** A mark that is still waiting doesn't count, because the person has had no chance to remove it. */
 export async function readRecordedMarks(
@@ -32,7 +36,7 @@ export async function readRecordedMarks(
   profile: Profile,
   parts: readonly Part[],
 ): Promise<RecordedMarks> {
-  const keyOf = (mark: Mark): string => `${mark.type} ${subjectOf(people, mark)}`;
+  const keyOf = (mark: Mark): string => `${mark.type} ${subjectOf(people, profile, mark)}`;
   const marks = new Set<string>();
   const arrived = new Map<string, CalledSong>();
 
@@ -47,5 +51,7 @@ export async function readRecordedMarks(
   const songs = arrived.size > 0 ? await match([...arrived.values()]) : [];
   for (const id of songs) if (id) marks.add(keyOf({ type: 'star', what: 'song', id }));
 
-  return { has: (mark) => marks.has(keyOf(mark)), hasArrived: (song) => arrived.has(lateLikeId(song)) };
+  // A new import has the current id of an album, under which another album's mark may be stored.
+  const has = (mark: Mark): boolean => marks.has(mark.what === 'song' ? keyOf(mark) : `${mark.type} ${mark.id}`);
+  return { has, hasArrived: (song) => arrived.has(lateLikeId(song)) };
 }

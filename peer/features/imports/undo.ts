@@ -6,18 +6,12 @@ import { type ImportCount, type ImportCounts, importCounts } from '../../../lib/
 import { profilePart } from '../../user-data/base/profile.ts';
 import { Batches } from '../../user-data/imports/batches.ts';
 import type { Entry, MarkEntry, PlaylistEntry } from '../../user-data/imports/entries.ts';
-import {
-  isStillOwned,
-  MARK_COUNTS,
-  MARK_TYPES,
-  markChange,
-  readMarks,
-  type StoredMarks,
-} from '../../user-data/imported-marks.ts';
+import { isStillOwned, MARK_COUNTS, MARK_TYPES, readMarks, type StoredMarks } from '../../user-data/imported-marks.ts';
 import { ImportedPlays } from '../../user-data/imported-plays.ts';
 import { PART_KEY } from '../../user-data/imports/part-records.ts';
 import { partChanges, type PastImport, type StoredPart } from '../../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../../user-data/late-likes.ts';
+import { MARK, MARK_KEYS } from '../../user-data/mark-records.ts';
 import type { Item, PlaylistContents } from '../../user-data/playlists/contents.ts';
 import { calledSongOf } from '../../user-data/playlists/playlist-records.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -235,20 +229,23 @@ export class Undo {
     const done = new Set<string>();
     const removed = new Set<string>();
     const heirs = new Map<string, string>();
-    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, (one) => subjectOf(people, one))) {
+    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, (one) =>
+      subjectOf(people, past.profile, one),
+    )) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
 
       // A like keeps its place in the list, but a rating becomes the other import's.
       const next = heir && type === 'rating' ? { ...entry, value: heir.entry.value } : entry;
-      const change = markChange(past.profile, next);
+      const key = MARK_KEYS[type].of({ profile: past.profile, ...entry });
+      const change = { key, value: MARK.encode({ number: next.value, rest: marks(entry)?.record.rest ?? [] }) };
       if (heir) {
         this.#handOver(heir.from, [next]);
-        heirs.set(subjectOf(people, entry), heir.from.id);
+        heirs.set(subjectOf(people, past.profile, entry), heir.from.id);
         await this.#batches.add(next.value === entry.value ? [] : [change]);
       } else {
-        removed.add(subjectOf(people, entry));
-        await this.#batches.add([{ key: change.key, value: null }]);
+        removed.add(subjectOf(people, past.profile, entry));
+        await this.#batches.add([{ key, value: null }]);
       }
     }
 

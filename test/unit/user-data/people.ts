@@ -47,6 +47,7 @@ import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
 import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
+import { albumFiles, libraryWith } from '../../fixtures/parts/library.ts';
 import { HERE, peopleInMemory, type PeopleInMemory } from '../../fixtures/parts/people.ts';
 import { operationOf, Registers, type Written } from '../../fixtures/registers.ts';
 import { openReplica } from '../../fixtures/replica.ts';
@@ -679,7 +680,7 @@ t.test('of playlists with one name the first-born keeps it, and no shown name is
 /** Three songs are known. */
 function world(
   t: Test,
-  options: Pick<PeopleOptions, 'formerAlbums'> = {},
+  options: Pick<PeopleOptions, 'albumOrArtist' | 'library'> = {},
 ): PeopleInMemory & { songs(id: PlaylistId): Promise<SongId[]> } {
   const made = peopleInMemory({
     knowsSong: (song) => [ONE, TWO, THREE].includes(song),
@@ -939,9 +940,12 @@ t.test('albums and artists are starred and rated beside songs, and keep their na
 });
 
 t.test('an album keeps its star when its tags are put right, and loses it when the star is taken back', async (t) => {
-  const [former, album] = [`al-${ONE}`, `al-${TWO}`];
-  const { people } = world(t, { formerAlbums: (id) => (id === album ? [former] : []) });
+  let library = libraryWith(albumFiles(['So What'], { audio: '', album: 'Kind of Bleu' }));
+  const former = library.albums('name')[0]!.id;
+  const { people } = world(t, { library: () => library, albumOrArtist: (id) => library.album(id) });
   await people.stars.star(nora, [{ what: 'album', id: former, name: 'Kind of Bleu' }]);
+  library = libraryWith(albumFiles(['So What'], { audio: '', album: 'Kind of Blue', formerAlbums: [former.slice(3)] }));
+  const album = library.albums('name')[0]!.id;
   await people.settled();
   t.equal(people.stars.at(NORA, album), 1e12);
   await people.stars.star(nora, [{ what: 'album', id: album, name: 'Kind of Blue' }]);

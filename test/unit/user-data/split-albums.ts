@@ -13,9 +13,22 @@ const OLD_ID = albumIdOf('Ida Marsh', 'Live');
 const MARKED_AT = 1e12;
 const album = (id: string) => ({ what: 'album', id, name: 'Live' }) as const;
 
+/** The same files while their tags make them one album. */
+const joined = (files: FileDescription[]): FileDescription[] =>
+  files.map((one, i) => ({
+    ...one,
+    tags: { ...one.tags, track: i + 1, year: 1996 },
+    details: { ...FIRST_NIGHT[0]!.details, addedMs: one.details.addedMs },
+  }));
+
 /** Anna likes, rates and hides the only album. The library then lists these two in its place. */
-async function afterSplit(t: Test, one: FileDescription[], other: FileDescription[], self?: PeerId) {
-  let library = libraryWith(one);
+async function afterSplit(
+  t: Test,
+  one: FileDescription[],
+  other: FileDescription[],
+  { self, before = joined([...one, ...other]) }: { self?: PeerId; before?: FileDescription[] } = {},
+) {
+  let library = libraryWith(before);
   let wall = MARKED_AT;
   const computer = peopleInMemory({
     ...(self && { self }),
@@ -24,7 +37,7 @@ async function afterSplit(t: Test, one: FileDescription[], other: FileDescriptio
     wall: () => wall,
     formerAlbums: (id) => library.formerIds(id),
     albumOrArtist: (id) => library.album(id),
-    albumsUnder: (id, atMs) => library.albumsUnder(id, atMs),
+    library: () => library,
   });
   const { stars, ratings, hidden } = computer.people;
   await stars.star(ANNA, [album(OLD_ID)]);
@@ -105,7 +118,7 @@ t.test("a phone's late unlike of one half counts after the other was unliked", a
 
 t.test('two computers that each unlike a half while apart leave neither liked', async (t) => {
   const here = await afterSplit(t, FIRST_NIGHT, SECOND_NIGHT);
-  const there = await afterSplit(t, FIRST_NIGHT, SECOND_NIGHT, 'b'.repeat(32) as PeerId);
+  const there = await afterSplit(t, FIRST_NIGHT, SECOND_NIGHT, { self: 'b'.repeat(32) as PeerId });
   await here.stars.unstar(ANNA, [album(here.ids[0])]);
   await there.stars.unstar(ANNA, [album(here.ids[1])]);
 
@@ -116,10 +129,12 @@ t.test('two computers that each unlike a half while apart leave neither liked', 
 
 for (const [name, other] of [
   ['has other tracks', addedAt(2_000, concert('2001-01-01', [9, 9, 9, 9], { year: 2001 }))],
+  ['arrives in older files', addedAt(0, SECOND_NIGHT)],
   ['was added later', addedAt(MARKED_AT + 5_000, SECOND_NIGHT)],
 ] as const)
   t.test(`a like doesn't spread to a namesake that ${name}`, async (t) => {
-    const { stars, ids, liked } = await afterSplit(t, addedAt(1_000, FIRST_NIGHT), other);
+    const before = addedAt(1_000, FIRST_NIGHT);
+    const { stars, ids, liked } = await afterSplit(t, before, other, { before });
     t.strictSame(await liked(), [true, false]);
     await stars.star(ANNA, [album(ids[1])]);
     await stars.unstar(ANNA, [album(ids[1])]);

@@ -1,0 +1,165 @@
+// Picks and resolves the witnesses of references (lib/music/references.ts) in the library.
+import type { SongId } from '../../lib/ids.ts';
+import {
+  type Music,
+  pickWitnesses,
+  type Reference,
+  resolveReference,
+  type Witness,
+  type Witnesses,
+} from '../../lib/music/references.ts';
+import { Album, type Artist, type LibrarySong } from './album-artist-genre.ts';
+import { digitsOf } from './former-ids/ids-before-edits.ts';
+import { songsFrom } from './former-ids/split-albums.ts';
+import type { Library } from './library.ts';
+import { albumIdOf, artistIdOf } from './names.ts';
+import { COLUMN } from './table/columns.ts';
+import type { Credit } from './table/shared-tags.ts';
+
+type Named = Album | Artist;
+
+/** The subjects of a reference, and what has to change for it to have others. */
+export interface Resolution {
+  readonly subjects: readonly Named[];
+  /** Ids of albums and artists, besides the reference's own. Compare them with `idsChangedSince`. */
+  readonly dependsOn: readonly string[];
+  /** Whether any song may make a difference, because some witnesses are on no album, deleted or unknown. */
+  readonly dependsOnAll: boolean;
+}
+
+/** Undefined unless the library has the album or artist. @param id its current id, or a former one */
+export function witnessesOf(library: Library, id: string): Witnesses | undefined {
+  const subject = library.albumOrArtist(id);
+  return subject && pickWitnesses(subject.id, tracksOf(subject));
+}
+
+/** The albums or the artist that a reference counts for. */
+export const subjectsOf = (library: Library, reference: Reference): readonly Named[] =>
+  resolveReference(reference, new LibraryMusic(library, reference.id));
+
+/** Like `subjectsOf`, for a caller that keeps the result. */
+export function resolutionOf(library: Library, reference: Reference): Resolution {
+  const music = new LibraryMusic(library, reference.id);
+  const subjects = resolveReference(reference, music);
+  // Without subjects, it matters whether the id opens other music.
+  if (subjects.length === 0) music.heirsOf(reference.id);
+  return { subjects, dependsOn: music.consulted.map(({ id }) => id), dependsOnAll: music.hasMetLooseWitness };
+}
+
+/** The current and former ids of the albums and artists that have changed. Undefined if any may have. */
+export function idsChangedSince(library: Library, version: number): string[] | undefined {
+  const changes = library.changesSince(version);
+  return changes && [...changes.albums, ...changes.artists].flatMap(({ id, formerIds }) => [id, ...formerIds]);
+}
+
+function tracksOf(subject: Named): LibrarySong[] {
+  if (subject instanceof Album) return [...subject.songs];
+  return [...new Set([subject, ...subject.albums.keys()].flatMap(({ songs }) => [...songs]))];
+}
+
+/** The album that grouping has put an entry on. A deleted entry has one too. */
+const groupedAlbumOf = (entry: LibrarySong): string => entry.columns.texts.at(entry.cell(COLUMN.albumId));
+
+class LibraryWitness implements Witness<Named> {
+  readonly album: Album | undefined;
+  readonly isPresent: boolean;
+  readonly #entry: LibrarySong;
+
+  constructor(entry: LibrarySong, listed: Album | undefined) {
+    this.album = listed;
+    this.isPresent = listed !== undefined || entry.exists;
+    this.#entry = entry;
+  }
+
+  fits(subject: Named): boolean {
+    const entry = this.#entry;
+    if (!(subject instanceof Album))
+      return [...entry.credit.names, ...entry.albumCredit.names].some(
+        (name) => artistIdOf(name) === artistIdOf(subject.name),
+      );
+
+    // A podcast still counts its deleted episodes as its own, and a remaster has the same titles.
+    const grouped = groupedAlbumOf(entry);
+    if (grouped === subject.id || (songsFrom(subject, grouped) > 0 && grouped !== '')) return true;
+    return [...subject.songs].some(({ titleHash }) => titleHash === entry.titleHash);
+  }
+}
+
+/** The library for one reference. It notes what the result depends on. */
+class LibraryMusic implements Music<Named> {
+  readonly consulted: Named[] = [];
+  hasMetLooseWitness = false;
+  readonly #library: Library;
+  readonly #id: string;
+  readonly #named: Named | undefined;
+
+  constructor(library: Library, id: string) {
+    this.#library = library;
+    this.#id = id;
+    this.#named = library.withCurrentId(id);
+  }
+
+  subject(id: string): Named | undefined {
+    return id === this.#id ? this.#named : this.#library.withCurrentId(id);
+  }
+
+  heirsOf(id: string, atMs?: number): readonly Named[] {
+    const library = this.#library;
+    if (!this.subject(id)) for (const claimant of library.claimantsOf(id)) this.#consult(claimant);
+    return id.startsWith('al-') ? library.albumsUnder(id, atMs) : [library.artist(id) ?? []].flat();
+  }
+
+  witness(song: SongId, id: string): Witness<Named> | undefined {
+    const entry = this.#entryOf(song, id);
+    const album = entry?.listedAlbum;
+    if (entry && album) return new LibraryWitness(entry, this.#consult(album));
+
+    this.hasMetLooseWitness = true;
+    return entry && new LibraryWitness(entry, this.#albumOfReplacement(entry, id));
+  }
+
+  trackCountOf(subject: Named): number {
+    return subject instanceof Album ? subject.songs.size : tracksOf(subject).length;
+  }
+
+  tracksFrom(subject: Named, former: string): number {
+    if (subject instanceof Album) {
+      // An album that has gained a namesake had the id of its artist and name itself.
+      return albumIdOf(subject.facts.artist, subject.name) === former ? 0 : songsFrom(subject, former);
+    }
+
+    const digits = digitsOf(former);
+    const hadId = ({ former: retagged, renamed }: Credit): boolean =>
+      [retagged, ...(renamed ?? [])].some((ids) => ids?.includes(digits));
+    return tracksOf(subject).filter(
+      (track) => hadId(track.credit) || (track.namesAlbumArtist && hadId(track.albumCredit)),
+    ).length;
+  }
+
+  #consult<T extends Named>(subject: T): T {
+    if (subject !== this.#named && !this.consulted.includes(subject)) this.consulted.push(subject);
+    return subject;
+  }
+
+  /** After its file was retagged, a witness only leads to its audio, which other albums may have too. */
+  #entryOf(song: SongId, id: string): LibrarySong | undefined {
+    const entry = this.#library.entry(song);
+    if (!entry || !this.#library.sharesAudio(entry) || entry.stableId === song) return entry;
+
+    this.hasMetLooseWitness = true;
+    const entries = this.#library.entriesOf(entry.audio);
+    return entries.find(({ albumTags }) => albumTags.former?.includes(digitsOf(id))) ?? entry;
+  }
+
+  /** A deleted song plays from any album that has its recording. That only counts if it is the same album, or else
+   *  deleting a hidden deluxe edition would hide the regular one. */
+  #albumOfReplacement(entry: LibrarySong, id: string): Album | undefined {
+    const replacement = this.#library.song(entry.id);
+    const album = replacement?.listedAlbum;
+    if (!album) return undefined;
+
+    const hasSameName = replacement.cell(COLUMN.albumKey) === entry.cell(COLUMN.albumKey);
+    const hadId = [album.id, ...album.formerIds].some((one) => one === id || one === groupedAlbumOf(entry));
+    return hasSameName || hadId ? album : undefined;
+  }
+}

@@ -75,11 +75,17 @@ t.test('a closed computer refuses every way in, also after a restart, but not it
   t.strictSame(new Set(running.map(({ status }) => status)), new Set([200]));
 
   t.strictSame(closedAmong(await desk.api.post('network/close', {})), ['attic']);
-  for (const response of [...running, desksEvents])
-    await t.rejects(response.arrayBuffer(), `${response.url} is cut off`);
-
   for (const path of ['/api/playlists', '/api/events', '/api/party', '/api/machines', '/metrics', phonesUrl])
-    t.equal((await phone.ask(path)).status, FORBIDDEN, path);
+    t.equal((await phone.send(path)).status, FORBIDDEN, path);
+
+  const uncut = new Set([...running, desksEvents]);
+  for (const response of uncut) response.arrayBuffer().catch(() => uncut.delete(response));
+  await until(
+    'all are cut off',
+    () => [...uncut].map(({ url }) => url),
+    (urls) => urls.length === 0,
+  );
+
   t.equal((await phoneAt(desk).ask(desksUrl)).status, FORBIDDEN, 'nor does a URL of the private computer play');
   t.match((await phone.ask(app)).json['subsonic-response'], { status: 'failed', error: { message: /is closed/ } });
   t.match((await phone.ask('/api/session')).json, { refused: 'closed', closed: { computer: 'attic', by: 'desk' } });

@@ -15,6 +15,7 @@ import { computer } from '../../fixtures/computer.ts';
 import { NO_FEATURES } from '../../fixtures/houses/http-server.ts';
 import { lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { home } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 const FAMILY = { Anna: 'owner', Olaf: 'owner', Ben: 'member', Gil: 'guest' } as const;
 
@@ -63,7 +64,9 @@ t.test('a browser that has joined a private house sees nothing until a person lo
   const events = await browser.send('/api/events');
 
   await browser.ask('/api/network/join', { code: (await house.core.network.show()).code });
-  await t.rejects(events.text(), 'its events end when the accounts arrive');
+  let isCutOff = false;
+  events.text().catch(() => (isCutOff = true));
+  await until('its events end when the accounts arrive', () => isCutOff, Boolean);
   t.equal((await otherTab.ask('/api/playlists')).status, 403, 'the cookie from before the switch is no better');
 
   await peer.stop();

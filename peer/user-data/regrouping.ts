@@ -1,11 +1,13 @@
 // Notices when a change of the catalog changes likes or hidden songs although nobody edited them, as when a
 // better file takes over a liked song. The web app reloads all its likes when it is notified, so other changes must not
-// notify it.
+// notify it. Each notification names its person, or renaming an album would reveal that somebody likes it privately.
 import { createHash } from 'node:crypto';
+import type { UserDataChange } from '../../lib/api/events.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { Trouble } from '../../lib/log.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { Profile } from './base/profile.ts';
 import type { SongRelations } from './base/song-relations.ts';
 import type { People } from './user-data.ts';
 
@@ -13,24 +15,25 @@ import type { People } from './user-data.ts';
 const CHECK_MS: Millis = 1_000;
 
 /** The kinds that the digests below read. */
-export const REGROUPED_KINDS = ['stars', 'hidden'] as const;
+const KINDS = ['stars', 'hidden'] as const;
 
 export interface RegroupingOptions {
   readonly people: People;
   readonly tasks: Tasks;
   readonly trouble: Trouble;
-  readonly onChange: () => void;
+  readonly onChange: (changes: readonly UserDataChange[]) => void;
 }
 
 export class Regrouping {
   readonly #people: People;
-  readonly #onChange: () => void;
+  readonly #onChange: RegroupingOptions['onChange'];
   readonly #task: Task;
-  /** Digest of the ids that the web app was last notified of; undefined if likes or hidden songs have changed since. */
-  #told: string | undefined;
+  /** Digests of the ids that each person was last notified of; null if their likes or hidden songs have changed since. */
+  readonly #told = new Map<string, string | null>();
   #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
-  /** The digest of the songs alone, which most new songs leave as it is. */
-  #songs: { readonly recordings: SongRelations; readonly linksVersion: number; readonly digest: string } | undefined;
+  /** The digests of the songs alone, which most new songs leave as they are. */
+  readonly #songs = new Map<string, string>();
+  #links: { readonly recordings: SongRelations; readonly version: number } | undefined;
 
   constructor({ people, tasks, trouble, onChange }: RegroupingOptions) {
     this.#people = people;
@@ -39,8 +42,13 @@ export class Regrouping {
     this.#task = tasks.add('regrouped likes', { delayMs: CHECK_MS, onError }, () => this.#check());
   }
 
-  userDataChanged(): void {
-    this.#told = this.#songs = undefined;
+  /** @param changes undefined if anything may have changed */
+  userDataChanged(changes: readonly UserDataChange[] | undefined): void {
+    const marked = changes?.flatMap(({ kind, profile = [] }) => (KINDS.some((one) => one === kind) ? profile : []));
+    for (const profile of marked ?? this.#told.keys()) {
+      this.#told.set(profile, null);
+      this.#songs.delete(profile);
+    }
   }
 
   catalogChanged(): void {
@@ -52,13 +60,17 @@ export class Regrouping {
 
   #check(): void {
     const recordings = this.#people.recordings();
-    const { linksVersion } = recordings;
-    if (this.#songs?.recordings !== recordings || this.#songs.linksVersion !== linksVersion)
-      this.#songs = { recordings, linksVersion, digest: digestOf(songIds(this.#people)) };
-    const digest = this.#songs.digest + digestOf(albumAndArtistIds(this.#people));
-    const hasChanged = digest !== '' && digest !== this.#told;
-    this.#told = digest;
-    if (hasChanged) this.#onChange();
+    if (this.#links?.recordings !== recordings || this.#links.version !== recordings.linksVersion) this.#songs.clear();
+    this.#links = { recordings, version: recordings.linksVersion };
+
+    const changes: UserDataChange[] = [];
+    for (const { profile } of this.#people.profiles.all()) {
+      const songs = this.#songs.getOrInsertComputed(profile, () => digestOf(songIds(this.#people, profile)));
+      const digest = songs + digestOf(albumAndArtistIds(this.#people, profile));
+      if (digest !== this.#told.getOrInsert(profile, '')) changes.push(...KINDS.map((kind) => ({ kind, profile })));
+      this.#told.set(profile, digest);
+    }
+    if (changes.length > 0) this.#onChange(changes);
   }
 }
 
@@ -67,21 +79,12 @@ const digestOf = (ids: readonly string[]): string =>
 
 /** The ids of the liked and hidden songs. Playlists and plays are not included, because the pages that show them
  *  already reload them after every change of the catalog. */
-function songIds(people: People): readonly string[] {
-  const { profiles, stars, hidden } = people;
-  const marked = profiles
-    .all()
-    .flatMap(({ profile }) => [...stars.of(profile).map(({ song }) => song), ...hidden.songsOf(profile)]);
+function songIds(people: People, profile: Profile): readonly string[] {
+  const marked = [...people.stars.of(profile).map(({ song }) => song), ...people.hidden.songsOf(profile)];
   return marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]);
 }
 
-function albumAndArtistIds({ profiles, stars, hidden }: People): readonly string[] {
-  const albumsAndArtists = profiles
-    .all()
-    .flatMap(({ profile }) => [
-      ...stars.albumsOf(profile),
-      ...stars.artistsOf(profile),
-      ...hidden.of(profile).filter(({ what }) => what !== 'song' && what !== 'playlist'),
-    ]);
-  return albumsAndArtists.map(({ id }) => id);
+function albumAndArtistIds({ stars, hidden }: People, profile: Profile): readonly string[] {
+  const hiddenGroups = hidden.of(profile).filter(({ what }) => what !== 'song' && what !== 'playlist');
+  return [...stars.albumsOf(profile), ...stars.artistsOf(profile), ...hiddenGroups].map(({ id }) => id);
 }

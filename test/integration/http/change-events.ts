@@ -1,10 +1,13 @@
 // Events say whose data has changed, and tell each person only about what they may see.
 import t, { type Test } from 'tap';
 import type { ApiEventData, UserDataChange } from '../../../lib/api/events.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { type Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { until } from '../../lab/until.ts';
 
-const { peer, as, songs, secret } = await houseWithEveryRole(t);
+const { peer, as, apps, songs, secret } = await houseWithEveryRole(t);
 const [song] = songs;
 const WATCHERS = ['Anna', 'Ben', 'Gil', 'machine'] as const;
 const MARKER = { kind: 'corrections' } as const;
@@ -51,6 +54,48 @@ t.test('listening is named with its person, except to guests', async (t) => {
 t.test('private listening causes no event for other people', async (t) => {
   const all = listening('anna');
   t.same(await told(t, () => listen(as.Anna, 'Anna')), { Anna: all, Ben: [], Gil: [], machine: all });
+});
+
+t.test('private marks on albums and artists leave no trace for others, even when they move', async (t) => {
+  const { albumId, artists } = (await as.Anna.ask('GET /api/songs/:id', { params: { id: song } })).json;
+  const { store } = await peer.core.session();
+  const registers = async (): Promise<Set<string>> => {
+    const all = (await Array.fromAsync(store.registers(''))).flat();
+    return new Set(all.map(({ key, lamport }) => `${key} ${lamport}`));
+  };
+  const rename = async (album: string): Promise<void> => {
+    await peer.core.people(({ corrections }) =>
+      corrections.correct(profileNamed('Ben'), [...songs] as SongId[], { album }),
+    );
+    await settled(peer);
+  };
+  // An app's first request records that its password was used.
+  await apps.Anna.ask('ping');
+  await rename('Before');
+
+  const body = { profile: 'Anna', albums: [albumId], artists: [artists[0].id] };
+  const before = await registers();
+  const marking = await told(t, async () => {
+    await as.Anna.ask('POST /api/stars', { body: { ...body, starred: true } });
+    await as.Anna.ask('POST /api/hidden', { body: { ...body, hidden: true } });
+    await apps.Anna.ask('setRating', { id: albumId, rating: 4 });
+    await settled(peer);
+  });
+  t.same([marking.Anna, marking.Ben, marking.Gil], [['hidden anna', 'ratings anna', 'stars anna'], [], []]);
+  const written = [...(await registers()).difference(before)].map((key) => key.split('/', 2).join('/'));
+  t.same(new Set(written), new Set(['hidden/anna', 'rating/anna', 'star/anna']));
+
+  const moving = await told(t, () => rename('After'));
+  t.ok(moving.Anna.includes('stars anna'));
+  t.notMatch([...moving.Ben, ...moving.Gil].join(), /stars|hidden|ratings|unspecific/);
+
+  const logOf = async (caller: Caller) => (await caller.ask('GET /api/log', { query: { last: 200 } })).json;
+  const MARKED = /(star|rating|hidden)\/anna\/(album|artist)/;
+  t.match(JSON.stringify(await logOf(as.Anna)), MARKED);
+  t.notMatch(JSON.stringify([await logOf(as.Ben), await logOf(as.Gil)]), MARKED);
+
+  await as.Anna.ask('POST /api/stars', { body: { ...body, starred: false } });
+  await as.Anna.ask('POST /api/hidden', { body: { ...body, hidden: false } });
 });
 
 t.test('a private playlist causes no event for other people, from its creation to its deletion', async (t) => {

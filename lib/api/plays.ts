@@ -127,7 +127,7 @@ const PlaceSchema = input(
     at: {
       ...time,
       description:
-        "When it was heard. It is then ignored unless that is after the profile's latest place or finish in the same book. Default: now.",
+        'When it was heard. If the profile has listened to the book since, it only counts if it is further on, and that listening was under five minutes, without a jump. Default: now.',
     },
   },
 );

@@ -19,7 +19,7 @@ export interface Spot {
 }
 
 /** The position counted from the start of the book; undefined if the file isn't among its parts. */
-function offsetOf(song: string, positionMs: Millis, parts: readonly Recording[]): Millis | undefined {
+export function offsetOf(song: string, positionMs: Millis, parts: readonly Recording[]): Millis | undefined {
   let offsetMs = positionMs;
   for (const { id, durationMs } of parts) {
     if (id === song) return offsetMs;

@@ -13,10 +13,18 @@ export interface Jump {
   readonly isLong: boolean;
 }
 
+/** An earlier place: its stamp, and how far it lies before the present one. */
+export interface Step {
+  readonly at: WallClock;
+  readonly behindMs: Millis;
+}
+
 export interface Bookmark {
   readonly positionMs: Millis;
   readonly at: WallClock;
   readonly jump?: Jump | undefined;
+  /** The oldest step first, and the bookmark itself last (trail.ts). */
+  readonly trail?: readonly Step[] | undefined;
 }
 
 export interface Marks {

@@ -1,38 +1,10 @@
 // Reads places in the cue tracks of a book as places in its file. Release 0.9 stored them under the tracks' ids, and
 // music apps and a phone's downloads go on reporting them. This version stores a place under the file's id.
-import type { SongId } from '../../lib/ids.ts';
-import { progressIn } from '../../lib/playback/book-progress.ts';
-import { isFinished as isFinishedIn, type Marks, stampOf } from '../../lib/playback/marks.ts';
+import { isFinished as isFinishedIn } from '../../lib/playback/marks.ts';
 import type { Progress, Report } from '../../lib/playback/progress.ts';
 import { isAtEnd, type Recording } from '../../lib/playback/resumable.ts';
 import type { Millis } from '../../lib/time.ts';
 import { type CueChapter, positionInFile } from '../../storage/library/spoken/cue-chapters.ts';
-
-const toPart = ({ id, file, startMs, endMs }: CueChapter): Recording => ({
-  id,
-  durationMs: endMs - startMs,
-  kind: 'part',
-  book: file,
-});
-
-/** The marks of a file, by those of its chapters. It continues where a book with a file for each chapter would. */
-export function marksOfChapters(chapters: readonly CueChapter[], marksOf: (id: SongId) => Marks): Marks {
-  const marked = chapters.map((chapter) => ({ chapter, marks: marksOf(chapter.id) }));
-  const stamp = Math.max(-1, ...marked.map(({ marks }) => stampOf(marks)));
-  if (stamp < 0) return {};
-
-  const { at, parts } = progressIn(chapters.map(toPart), (id) => marksOf(id as SongId));
-  const current = chapters[at];
-  if (current) return { bookmark: { positionMs: positionInFile(current, parts[at]?.heardMs ?? 0), at: stamp } };
-
-  // A place stays beneath Mark as finished, so that the mark can be taken back.
-  const covered = marked.flatMap(({ chapter, marks: { bookmark, finishedAt = -1 } }) =>
-    bookmark && bookmark.at < finishedAt
-      ? { positionMs: positionInFile(chapter, bookmark.positionMs), at: bookmark.at }
-      : [],
-  );
-  return { finishedAt: stamp, bookmark: covered.sort((a, b) => b.at - a.at)[0] };
-}
 
 /** A report whose `recording` is a whole file, while its position and mark may be about one chapter. */
 export type ChapterReport = Report & { readonly chapter?: CueChapter | undefined };

@@ -9,13 +9,13 @@ import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { positionInChapter } from '../../storage/library/spoken/cue-chapters.ts';
+import type { Cut, RecutFile, Span } from '../../storage/library/spoken/cuts.ts';
 import { inPlayingOrder } from '../../storage/library/track-order.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
-import { BOOKMARK } from '../user-data/bookmark.ts';
+import { StoredMarks, storedMarksOf, toPart } from '../user-data/stored-marks.ts';
 import type { People } from '../user-data/user-data.ts';
-import { marksOfChapters } from './chapter-places.ts';
 
 type Places = Pick<People, 'bookmarks' | 'finished' | 'recordings'>;
 type Songs = Pick<Library, 'album' | 'recordings' | 'song'>;
@@ -36,48 +36,30 @@ export function toRecording(song: LibrarySong, library: Pick<Library, 'recording
   });
 }
 
-/** A cue track of a book gives the book's file. See chapter-places.ts for positions in it.
- *  @returns undefined for a station, and for a song that the library doesn't have */
+/** The files of a book's former cut are a book of their own, whose id is that of the first. */
+const formerPartOf = (span: Span, { files }: Cut): Recording => toPart(span, files[0]?.id);
+
+/** A cue track of a book gives the book's file. See chapter-places.ts for positions in it. A deleted file still has
+ *  places if its book was cut again, because phones and music apps go on playing it.
+ *  @returns undefined for a station, and for any other song that the library doesn't have */
 export function recordingOf(id: SongId | undefined, library: Songs): Recording | undefined {
-  const song = id && library.song(library.recordings.chapterOf(id)?.file ?? id);
-  return song && toRecording(song, library);
+  if (!id) return undefined;
+
+  const file = library.recordings.chapterOf(id)?.file ?? id;
+  const song = library.song(file);
+  if (song) return toRecording(song, library);
+
+  const former = library.recordings.recutFileOf(file);
+  return former && formerPartOf(former, former.cut);
 }
 
-/** Finishing a recording removes its bookmark, and hearing it again removes its finish. Such a removal has no stamp,
- *  so it may have covered something that was heard later on another computer. That still counts, unless both marks
- *  were removed. */
-function storedMarksOf({ bookmarks, finished }: Places, profile: Profile, song: SongId): Marks {
-  const bookmark = bookmarks.greatest(profile, song);
-  const finish = finished.greatest(profile, song);
-  const counts = (one: typeof bookmark | typeof finish, other: typeof one): boolean =>
-    one !== undefined && (!one.isRemoved || (other?.isRemoved === false && one.stamp > other.stamp));
-
-  const fields = counts(bookmark, finish) ? bookmark?.fields : undefined;
-  return {
-    bookmark: fields && {
-      positionMs: fields.positionMs,
-      at: fields.changedAt,
-      jump: BOOKMARK.readLater(fields, 'jump'),
-    },
-    finishedAt: counts(finish, bookmark) ? finish?.stamp : undefined,
-    removedAt: Math.max(bookmark?.stamp ?? 0, finish?.stamp ?? 0),
-  };
-}
-
-/** The marks of a recording. Those on a book's cue tracks count until its file has a later one. */
-export function marksOf(people: Places, profile: Profile, song: SongId): Marks {
-  let marks = storedMarksOf(people, profile, song);
-  for (const chapters of people.recordings().chaptersOf(song)) {
-    const ofChapters = marksOfChapters(chapters, (id) => storedMarksOf(people, profile, id));
-    if (stampOf(ofChapters) > stampOf(marks)) marks = { ...ofChapters, removedAt: marks.removedAt };
-  }
-  return marks;
-}
+const marksOf = (people: Places, profile: Profile): StoredMarks =>
+  new StoredMarks(people, profile, people.recordings());
 
 /** The position of a song's open bookmark. A cue track of a book has one while the book's place is in it. */
 export function bookmarkedMsOf(people: Places, profile: Profile, song: SongId): Millis | undefined {
   const chapter = people.recordings().chapterOf(song);
-  const positionMs = openBookmark(marksOf(people, profile, chapter?.file ?? song))?.positionMs;
+  const positionMs = openBookmark(marksOf(people, profile).of(chapter?.file ?? song))?.positionMs;
   return chapter && positionMs !== undefined ? positionInChapter(chapter, positionMs) : positionMs;
 }
 
@@ -86,6 +68,13 @@ const chapterIdsOf = (people: Places, song: SongId): SongId[] =>
     .recordings()
     .chaptersOf(song)
     .flatMap((chapters) => chapters.map(({ id }) => id));
+
+/** The ids under which a book's other cuts may have marks. */
+function idsInOtherCuts(people: Places, file: RecutFile | undefined): SongId[] {
+  const others = file?.allCuts.flatMap((cut) => (cut === file.cut ? [] : cut.files)) ?? [];
+  const own = new Set(file?.cut.files.map(({ id }) => id));
+  return others.flatMap(({ id }) => (own.has(id) ? [] : [id, ...chapterIdsOf(people, id)]));
+}
 
 type VersionedPlaces = Places & Pick<People, 'versionOf'>;
 
@@ -103,13 +92,12 @@ const latestMarked = new WeakMap<
 const RECORDINGS_PER_STEP = 512;
 
 function* findMarked(people: Places, profile: Profile): Steps<MarkedRecordings> {
-  const stored = [...people.bookmarks.of(profile), ...people.finished.of(profile)];
-  yield;
+  const stored = marksOf(people, profile);
 
   const marks = new Map<SongId, Marks>();
-  yield* visiting(stored, RECORDINGS_PER_STEP, ({ song }) => {
-    const id = people.recordings().idOf(song);
-    if (!marks.has(id)) marks.set(id, marksOf(people, profile, id));
+  yield* visiting(stored.ids(), RECORDINGS_PER_STEP, (id) => {
+    const own = marks.get(id) ?? stored.of(id);
+    if (stampOf(own) >= 0) marks.set(id, own);
   });
   return Array.from(marks, ([song, own]) => ({ song, marks: own })).sort((a, b) => stampOf(b.marks) - stampOf(a.marks));
 }
@@ -135,7 +123,8 @@ export function openBookmarks(people: Places, profile: Profile, marked: MarkedRe
     const bookmark = openBookmark(marks);
     if (!bookmark) return [];
 
-    const stored = [song, ...chapterIdsOf(people, song)].flatMap((id) => people.bookmarks.greatest(profile, id) ?? []);
+    const elsewhere = [...chapterIdsOf(people, song), ...idsInOtherCuts(people, people.recordings().recutFileOf(song))];
+    const stored = [song, ...elsewhere].flatMap((id) => people.bookmarks.greatest(profile, id) ?? []);
     const { comment = '', createdAt = bookmark.at } = stored.sort((a, b) => b.stamp - a.stamp)[0]?.fields ?? {};
     return { ...bookmark, song, comment, createdAt };
   });
@@ -143,22 +132,25 @@ export function openBookmarks(people: Places, profile: Profile, marked: MarkedRe
 
 /** Remembers what it reads, so it is only good for one request. */
 class StoredPlaces implements StoredProgress {
-  readonly #profile: Profile;
+  readonly #stored: StoredMarks;
   readonly #stores: Stores;
   readonly #marks = new Map<string, Marks>();
   readonly #parts = new Map<string, readonly Recording[]>();
 
   constructor(profile: Profile, stores: Stores) {
-    this.#profile = profile;
+    this.#stored = marksOf(stores.people, profile);
     this.#stores = stores;
   }
 
   marksOf(id: string): Marks {
-    return this.#marks.getOrInsertComputed(id, () => marksOf(this.#stores.people, this.#profile, id as SongId));
+    return this.#marks.getOrInsertComputed(id, () => this.#stored.of(id as SongId));
   }
 
   partsOf(recording: Recording): readonly Recording[] {
     const { library } = this.#stores;
+    const file = library.recordings.recutFileOf(recording.id as SongId);
+    if (file && file.cut !== file.current) return file.cut.files.map((span) => formerPartOf(span, file.cut));
+
     const album = recording.book === undefined ? undefined : library.album(recording.book);
     if (album === undefined) return [recording];
 
@@ -173,6 +165,17 @@ class StoredPlaces implements StoredProgress {
 export const progressOf = (profile: Profile, stores: Stores): Progress =>
   new Progress(new StoredPlaces(profile, stores), stores.people.bookmarks.now());
 
+/** One file for each cut in which a change has removed a mark that another cut would bring back. */
+function overruledFiles(profile: Profile, { changed }: Progress, people: Places): RecutFile[] {
+  const stored = marksOf(people, profile);
+  const files = new Map<Cut, RecutFile>();
+  for (const [id, marks] of changed) {
+    const file = people.recordings().recutFileOf(id as SongId);
+    if (file && stampOf(stored.fromOtherCuts(file)) > stampOf(marks)) files.set(file.cut, file);
+  }
+  return [...files.values()];
+}
+
 /** The writes for what has changed in a person's progress. Removals go first, so that two computers can't each cover
  *  the other's new mark. @param comment a music app's comment for the bookmarks */
 export async function changesOf(
@@ -183,7 +186,14 @@ export async function changesOf(
   const { bookmarks, finished } = people;
   const changes: Change[] = [];
 
-  for (const [id, { bookmark, finishedAt }] of progress.changed) {
+  // Marks in another cut stay unless they would undo this change. This cut then stores what they gave it.
+  const changed = new Map(progress.changed);
+  for (const file of overruledFiles(profile, progress, people)) {
+    for (const id of idsInOtherCuts(people, file)) changed.getOrInsert(id, {});
+    for (const { id } of file.cut.files) changed.getOrInsert(id, progress.marksOf(id));
+  }
+
+  for (const [id, { bookmark, finishedAt }] of changed) {
     const song = id as SongId;
     if (finishedAt !== finished.timeOf(profile, song))
       changes.push(...(await finished.changesFor(profile, song, finishedAt ?? null)));

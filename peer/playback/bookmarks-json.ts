@@ -2,8 +2,8 @@
 import type { BookmarkJson, FinishedJson } from '../../lib/api/plays.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { isFinished, openBookmark, resumeMsOf } from '../../lib/playback/marks.ts';
+import { isSpoken } from '../../lib/playback/resumable.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
-import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import { positionInChapter } from '../../storage/library/spoken/cue-chapters.ts';
 import type { ChapterReport } from '../library/chapter-places.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -37,7 +37,7 @@ export async function bookmarksJson(
       songIds: songIdsOf(song, library),
       positionMs,
       resumeMs: recording ? resumeMsOf(recording, { bookmark }) : 0,
-      audiobook: isAudiobook(library.song(song)),
+      audiobook: isSpoken(recording),
       comment,
       changedAtMs: at,
       ...(jump && { jump }),
@@ -75,4 +75,15 @@ export function reportsOf({ places, sentAt = Date.now() }: PlacesRequest, librar
     const chapter = library.recordings.chapterOf(song);
     return recording ? { ...place, recording, chapter, lateByMs: at === undefined ? undefined : clientNow - at } : [];
   });
+}
+
+/** A request that seems to have taken longer than this comes from a wrong clock. */
+const DELAY_MS_MAX: Millis = 30_000;
+
+/** Adds the time that a request has taken to the age of its late places, which would otherwise seem later than what
+ *  was heard at home meanwhile. A clock that is slightly behind looks the same, and only makes them seem earlier. */
+export function withDelay(reports: ChapterReport[], { sentAt }: PlacesRequest, now: WallClock): ChapterReport[] {
+  const delayMs = now - (sentAt ?? now);
+  if (delayMs <= 0 || delayMs > DELAY_MS_MAX) return reports;
+  return reports.map((one) => (one.lateByMs === undefined ? one : { ...one, lateByMs: one.lateByMs + delayMs }));
 }

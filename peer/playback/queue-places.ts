@@ -9,6 +9,7 @@ import type { Millis } from '../../lib/time.ts';
 import { positionInChapter, positionInFile } from '../../storage/library/spoken/cue-chapters.ts';
 import type { Change } from '../replication/transaction.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
+import { formerFileOf, inCurrentCuts } from '../user-data/queues/current-cuts.ts';
 import type { OwnedQueue, Queue, QueueEntry } from '../user-data/queues/queue.ts';
 import { withWholeFiles } from '../user-data/queues/whole-files.ts';
 import type { LengthOf, QueuePosition } from './position.ts';
@@ -19,6 +20,17 @@ export interface QueueMoment {
   readonly now: Millis;
   readonly lengthOf: LengthOf;
   readonly places: QueuePlaces;
+}
+
+interface Asked {
+  readonly positionMs: Millis | undefined;
+  readonly isPick: boolean;
+}
+
+/** A list, and the position in its current entry if the update gives or implies one. */
+interface Listed<List> {
+  readonly list: List;
+  readonly positionMs: Millis | undefined;
 }
 
 /** Everyone's places for the duration of one request, with the changes that it makes. */
@@ -34,13 +46,24 @@ export class QueuePlaces {
     return recordingOf(song, this.#stores.library);
   }
 
-  /** Puts files in place of the cue tracks that an update has added to a list.
-   *  @returns the list, and the position in its current entry if the update gives or implies one */
-  inWholeFiles<List extends EntryList<QueueEntry>>(
-    profile: Profile,
-    list: List,
-    { positionMs, isPick }: { readonly positionMs: Millis | undefined; readonly isPick: boolean },
-  ): { readonly list: List; readonly positionMs: Millis | undefined } {
+  /** Puts the files that the library lists in place of the cue tracks and former files that an update has added. */
+  inListedFiles<List extends EntryList<QueueEntry>>(profile: Profile, list: List, asked: Asked): Listed<List> {
+    const whole = this.#inWholeFiles(profile, list, asked);
+    const { recordings } = this.#stores.library;
+    const former = formerFileOf(whole.list.entries[whole.list.index]?.song, recordings);
+
+    // A former file that was picked starts at its own bookmark, like any other.
+    const picked = former && asked.isPick ? this.recordingOf(former.id) : undefined;
+    const positionMs = whole.positionMs ?? (picked && this.of(profile).progress?.resumeMsOf(picked));
+    const current = inCurrentCuts({ ...whole.list, positionMs: positionMs ?? 0 }, recordings);
+    if (!current) return whole;
+
+    const files = { ...whole.list, entries: current.entries, index: current.index };
+    return { list: files, positionMs: positionMs === undefined ? undefined : current.positionMs };
+  }
+
+  #inWholeFiles<List extends EntryList<QueueEntry>>(profile: Profile, list: List, asked: Asked): Listed<List> {
+    const { positionMs, isPick } = asked;
     const whole = withWholeFiles(list, this.#stores.library.recordings);
     const files = whole ? { ...list, entries: whole.entries, index: whole.index } : list;
     const current = whole?.current;

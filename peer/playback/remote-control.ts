@@ -146,7 +146,7 @@ function updated(
   const place = positionAt(before, now, lengthOf);
   const edited = editedContents(before, update, { now: Math.round(now), first, rules, places });
   const asked = { positionMs: update.positionMs, isPick: isPick(update) };
-  const { list: contents, positionMs: askedMs } = places.inWholeFiles(who.profile, edited, asked);
+  const { list: contents, positionMs: askedMs } = places.inListedFiles(who.profile, edited, asked);
 
   const isOtherSong = currentOf(contents) !== currentOf(before);
   if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined))

@@ -8,12 +8,14 @@ import type { Chapter } from '../../lib/music/extended-tags.ts';
 import type { Millis } from '../../lib/time.ts';
 import { hasPlace, type Recording, START_MS } from '../../lib/playback/resumable.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
+import { withWinningTrips } from '../../lib/playback/trips.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { reportsInFiles } from '../library/chapter-places.ts';
 import { recordingOf, saveProgress } from '../library/progress.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Device } from '../user-data/device.ts';
+import { savedInCurrentCuts } from '../user-data/queues/current-cuts.ts';
 import { allowedVersionOf } from '../user-data/queues/explicit.ts';
 import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
@@ -22,7 +24,7 @@ import type { SavedQueue } from '../user-data/queues/queues.ts';
 import { savedWithWholeFiles } from '../user-data/queues/whole-files.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
-import { type PlacesRequest, reportsOf } from './bookmarks-json.ts';
+import { type PlacesRequest, reportsOf, withDelay } from './bookmarks-json.ts';
 import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
 import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
@@ -212,7 +214,7 @@ export class Remote {
    *  or close. Only a new position says that someone has listened. */
   async save({ who, device }: Owner, sent: SavedQueue): Promise<Acknowledgement> {
     const library = await this.#options.library();
-    const saved = savedWithWholeFiles(sent, library.recordings);
+    const saved = savedInCurrentCuts(savedWithWholeFiles(sent, library.recordings), library.recordings);
     return this.#options.people((people) => {
       const places = new QueuePlaces({ people, library });
       const before = people.queues.of(who.profile).get(device);
@@ -352,7 +354,10 @@ export class Remote {
       if (profile === who.profile && place.playing && isMarked) await this.change({ who, device }, { playing: false });
     }
     return this.#options.people((people) =>
-      saveProgress(who, { people, library }, (progress) => progress.addAll(reportsInFiles(reports, progress))),
+      saveProgress(who, { people, library }, (progress) => {
+        const inFiles = reportsInFiles(withDelay(reports, request, progress.now), progress);
+        progress.addAll(withWinningTrips(inFiles, progress));
+      }),
     );
   }
 

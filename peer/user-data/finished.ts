@@ -14,6 +14,7 @@ import { type Profile, profileField, profileInKey } from './base/profile.ts';
 import { placeIdsOf } from './base/stored-ids.ts';
 import type { bookmarks } from './bookmark.ts';
 import type { profiles } from './profiles.ts';
+import { StoredMarks } from './stored-marks.ts';
 
 const FINISHED_KEY = defineKey('bookmark', { profile: profileInKey, song: idPart<SongId>() }, { ending: 'finished' });
 
@@ -68,15 +69,20 @@ export const finishedBackup: Backup<People, codec.Decoded<typeof FINISHED_LINE>>
   parsers: { finished: FINISHED_LINE.decode },
   *export({ people }) {
     for (const { profile } of people.profiles.all()) {
-      for (const { song, finishedAt } of people.finished.of(profile).toReversed())
+      const recut = new StoredMarks(people, profile, people.recordings()).inRecutBooks();
+      const stored = people.finished.of(profile).filter(({ song }) => !recut.has(song));
+      const inRecutBooks = [...recut].flatMap(([song, { finishedAt }]) => (finishedAt ? { song, finishedAt } : []));
+
+      for (const { song, finishedAt } of [...stored.toReversed(), ...inRecutBooks])
         yield { type: 'finished', profile, song: people.recordings().idToStore(song), finishedAtMs: finishedAt };
     }
   },
   merger:
-    ({ people, idOf, count, skip }) =>
+    ({ people, library, idOf, count, skip }) =>
     ({ profile, song: savedId, finishedAtMs: finishedAt }) => {
       const song = idOf(savedId);
       if (people.finished.timeOf(profile, song) !== undefined) return [];
+      if (new StoredMarks(people, profile, library.recordings).hasFromOtherCut(song, finishedAt)) return [];
 
       const bookmark = people.bookmarks.get(profile, song);
       const isBeingHeardAgain = bookmark !== undefined && bookmark.positionMs > 0 && bookmark.changedAt > finishedAt;

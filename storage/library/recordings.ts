@@ -13,6 +13,7 @@ import { areOtherPerformances, CANDIDATES_MAX, haveSameFileTags, haveSameId } fr
 import { bestFirst } from './quality.ts';
 import { isEditOfBook } from './spoken/cue-book.ts';
 import { chapterEntriesOf, type CueChapter, fileOf, toCueChapter } from './spoken/cue-chapters.ts';
+import { type RecutFile, recutFilesAmong } from './spoken/cuts.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
 import { areMergedSongs, areOtherVersions, areTaggedAsOtherVersions, versionKeys } from './grouping/versions.ts';
@@ -68,6 +69,7 @@ export class Recordings {
   readonly #version: () => number;
   #remembered = { version: 0, linksVersion: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
   #books = { version: 0, byEntry: new Map<LibrarySong, BookChapters>() };
+  #recuts = { version: 0, byAlbumKey: new Map<number, ReadonlyMap<SongId, RecutFile>>() };
   /** A list asks several questions about each of its songs in a row. */
   #lastSole = { id: '', linksVersion: 0 };
 
@@ -137,6 +139,18 @@ export class Recordings {
     if (this.#isSoleId(id)) return [];
     const books = this.#recording(id).filter((song) => song.is('cueBook'));
     return books.map((book) => this.#chaptersIn(book).chapters);
+  }
+
+  /** The place of a current or former file in a book that was cut again. Undefined for any other id. */
+  recutFileOf(id: SongId): RecutFile | undefined {
+    const song = this.playable(id) ?? this.#table.find(id);
+    if (!song?.is('spoken') || song.is('chapter')) return undefined;
+
+    if (this.#recuts.version !== this.version) this.#recuts = { version: this.version, byAlbumKey: new Map() };
+    const files = this.#recuts.byAlbumKey.getOrInsertComputed(song.cell(COLUMN.albumKey), (albumKey) =>
+      recutFilesAmong(this.#table.having('albumKey', albumKey), (each) => this.idOf(each.id)),
+    );
+    return files.size > 0 ? files.get(this.idOf(id)) : undefined;
   }
 
   /** Like `idOf`, for places. A position counts from the start of a cue track, so the track isn't taken for its book. */

@@ -2,6 +2,7 @@
 // and then fill in these functions and signals.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
+import type { Progress } from '../../lib/playback/progress.ts';
 import type { StoredAudio } from '../storage/downloads.ts';
 import type { Place, Report } from '../storage/outbox.ts';
 
@@ -14,6 +15,8 @@ export const offline: {
   report?: (report: Report) => Promise<boolean>;
   /** The playback positions reached away from home. `send` resolves with whether a computer has received them all. */
   places?: { add(place: Place): void; send(): Promise<boolean> };
+  /** Takes the changes that this page has made to its own copy of the places in these songs. */
+  noteTrips?: (progress: Progress, songs: readonly SongJson[]) => void;
   /** Records a like in the stored library. */
   setLiked?: (ids: readonly string[], isLiked: boolean) => void;
   /** Applies the likes and unlikes that no computer has confirmed yet. */

@@ -13,6 +13,7 @@ export type SongRelations = Pick<
   | 'storedIds'
   | 'chapterOf'
   | 'chaptersOf'
+  | 'recutFileOf'
   | 'placeIdOf'
   | 'placeIds'
   | 'playlistTrackOf'
@@ -37,6 +38,7 @@ export const UNRELATED: SongRelations = {
   storedIds: (id) => [id],
   chapterOf: () => undefined,
   chaptersOf: () => [],
+  recutFileOf: () => undefined,
   // These three only differ from the general rules for chapters.
   placeIdOf(id) {
     return this.idOf(id);

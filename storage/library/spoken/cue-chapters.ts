@@ -5,6 +5,7 @@ import { framesToMs } from '../../../lib/music/song.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { LibrarySong } from '../album-artist-genre.ts';
 import type { SongTable } from '../table/song-table.ts';
+import type { Span } from './cuts.ts';
 
 export interface CueChapter {
   /** The id of the track. */
@@ -22,7 +23,7 @@ export function toCueChapter({ id, audio, excerpt, durationMs }: LibrarySong): C
 }
 
 /** The position in the file for one in a chapter. */
-export const positionInFile = ({ startMs, endMs }: CueChapter, positionMs: Millis): Millis =>
+export const positionInFile = ({ startMs, endMs }: Span, positionMs: Millis): Millis =>
   Math.min(startMs + positionMs, endMs);
 
 /** The position in a chapter for one in the file. Undefined if it lies in another chapter. */

@@ -1,14 +1,9 @@
 // The actions and faults of a story. People only press the real buttons, and tell the oracle what they chose.
-import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { integerBetween, type Random } from '../../../lib/random.ts';
-import { recordingOf, saveProgress } from '../../../peer/library/progress.ts';
-import { type JukeboxAction, jukeboxChange } from '../../../peer/playback/jukebox.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { pick } from '../chance.ts';
-import type { Browser } from './browser.ts';
-import type { Computer } from './computer.ts';
-import type { House } from './house.ts';
 import {
+  BOOK,
   clockText,
   library,
   listOf,
@@ -20,36 +15,12 @@ import {
   workOf,
   WORKS,
 } from './music.ts';
-import type { Range } from './places.ts';
+import { type Action, cutBookAgain, pointIn, saveInApp, say, sayInApp, type Scene, useJukebox } from './scene.ts';
+import { TRIP } from './trip.ts';
 
-/** The browser, the computer and the music app's user that an action is tried with. */
-export interface Scene {
-  readonly house: House;
-  readonly random: Random;
-  readonly browser: Browser;
-  readonly computer: Computer;
-  readonly appUser: Person;
-  /** The places that Mark as finished has covered, by the stretch of that mark. */
-  readonly marks: Map<object, readonly Range[]>;
-}
-
-export interface Action {
-  readonly weight: number;
-  readonly isPossible: (scene: Scene) => unknown;
-  /** Notes what it does in the story. */
-  readonly run: (scene: Scene) => unknown;
-}
-
-const APPS = contentId<DeviceId>('device', 'music apps');
-
-const say = ({ house, browser }: Scene, what: string): void => house.note(`${browser.name}: ${what}`);
-
-const pointIn = (song: Song, positionMs: number): Range[] => [
-  { fromMs: offsetOf(song, positionMs), toMs: offsetOf(song, positionMs) },
-];
-
-function someList(random: Random, person: Person): readonly Song[] {
-  return listOf(pick(random, ['book', 'book', 'book', 'podcast', 'podcast', 'set', person, person, person] as const));
+function someList(random: Random, person: Person, book = BOOK.files): readonly Song[] {
+  const name = pick(random, ['book', 'book', 'book', 'podcast', 'podcast', 'set', person, person, person] as const);
+  return name === 'book' ? book : listOf(name);
 }
 
 /** Often just before the end, so that stories get to the next file. */
@@ -57,6 +28,8 @@ function somePosition(random: Random, { durationMs }: Song): number {
   const seconds = durationMs / 1_000;
   return 1_000 * (random() < 0.5 ? seconds - integerBetween(random, 20, 35) : integerBetween(random, 15, seconds - 20));
 }
+
+const filesIn = ({ book }: Scene['browser'], work: Work): readonly Song[] => (work === BOOK ? book : work.files);
 
 const isOpen = ({ browser }: Scene): boolean => browser.web !== undefined;
 
@@ -112,7 +85,7 @@ const IN_BROWSER: Record<string, Action> = {
     weight: 8,
     isPossible: isOpen,
     run(scene) {
-      const songs = someList(scene.random, scene.browser.person);
+      const songs = someList(scene.random, scene.browser.person, scene.browser.book);
       say(scene, `Play on ${songs[0]?.album}`);
       scene.browser.web.playSongs(songs);
     },
@@ -122,7 +95,7 @@ const IN_BROWSER: Record<string, Action> = {
     isPossible: isOpen,
     async run(scene) {
       const { house, random, browser } = scene;
-      const songs = someList(random, browser.person);
+      const songs = someList(random, browser.person, browser.book);
       const song = pick(random, songs);
       say(scene, `picks ${song.title}`);
       browser.web.playSongs(songs, { at: songs.indexOf(song) });
@@ -209,7 +182,7 @@ const IN_BROWSER: Record<string, Action> = {
       const { person } = browser;
       const work = halfHeardWork(scene)!;
       say(scene, `marks ${work.name} as finished`);
-      browser.web.setFinished(work.files, true).catch(house.fail);
+      browser.web.setFinished(filesIn(browser, work), true).catch(house.fail);
 
       const covered = house.oracle.places.allowed({ person, work, known: house.oracle.knownTo(browser) });
       house.oracle.chose(browser, person, work, [{ fromMs: 0, toMs: 0 }]);
@@ -223,37 +196,21 @@ const IN_BROWSER: Record<string, Action> = {
       const { house, browser, marks } = scene;
       const mark = lastMark(scene)!;
       say(scene, `marks ${mark.work.name} as unfinished`);
-      browser.web.setFinished(mark.work.files, false).catch(house.fail);
+      browser.web.setFinished(filesIn(browser, mark.work), false).catch(house.fail);
       house.oracle.chose(browser, browser.person, mark.work, marks.get(mark)!);
     },
   },
 };
 
-async function useJukebox({ house, computer, appUser }: Scene, action: JukeboxAction): Promise<void> {
-  const speaker = house.speaker.id;
-  const queue = (await computer.remote.queues()).find(({ devices }) => devices.includes(speaker));
-  const change = jukeboxChange(action, { who: profileNamed(appUser), speaker, queue });
-  if (change) await computer.remote.change(change.owner, change.update);
-}
-
 const hasJukebox = ({ house, computer }: Scene): boolean => house.reachesSpeaker(computer);
-const sayInApp = ({ house, computer, appUser }: Scene, what: string): void =>
-  house.note(`${appUser}'s app on ${computer.name}: ${what}`);
 
-/** A music app plays by itself, and only tells a computer where it has stopped. */
-export async function listenInApp(scene: Scene, work: Work): Promise<void> {
-  const { house, random, computer, appUser } = scene;
-  const song = pick(random, work.files);
-  const positionMs = somePosition(random, song);
-  const who = profileNamed(appUser);
-  const isQueue = random() < 0.5;
-  sayInApp(scene, `saves ${isQueue ? 'its queue' : 'a bookmark'} at ${clockText(positionMs)} of ${song.title}`);
-
-  const queue = { songs: work.files.map(({ id }) => id), index: work.files.indexOf(song), positionMs, playing: false };
-  const place = { recording: recordingOf(song.id, library)!, positionMs };
-  if (isQueue) await computer.remote.save({ who, device: APPS }, queue);
-  else await computer.people((people) => saveProgress(who, { people, library }, (progress) => progress.add(place)));
-  house.oracle.chose(computer, appUser, work, pointIn(song, positionMs));
+/** An app may still have the former files of the book. */
+export function listenInApp(scene: Scene, work: Work): Promise<void> {
+  const song = pick(
+    scene.random,
+    work.cuts.flat().filter(({ id }) => library.entry(id)),
+  );
+  return saveInApp(scene, song, somePosition(scene.random, song));
 }
 
 const IN_APP: Record<string, Action> = {
@@ -333,6 +290,16 @@ const TROUBLES: Record<string, Action> = {
       scene.browser.setOnline(true);
     },
   },
+  cutAgain: {
+    weight: 3,
+    // A device that is away plays on from its download.
+    isPossible: ({ house: { speaker, browsers } }) =>
+      [speaker, ...browsers.filter(({ computer }) => computer)].every(
+        ({ sound }) => !sound?.isPlaying || workOf(sound.song!) !== BOOK,
+      ),
+    run: cutBookAgain,
+  },
+  trip: TRIP,
   split: {
     weight: 1.5,
     isPossible: ({ house }) => !house.isSplit,

@@ -5,7 +5,7 @@ import { LoneChannel, MemoryStorage } from '../../fixtures/parts/browser-globals
 import { backendFor } from './backend.ts';
 import type { Computer } from './computer.ts';
 import { Connection, type ConnectionOptions, PlainResponse } from './connection.ts';
-import { ALL_SONGS, type Person } from './music.ts';
+import { ALL_SONGS, BOOK, type Person } from './music.ts';
 import type { LoadPage } from './page.ts';
 import { SESSION } from './routes.ts';
 import type { Ears, Sound } from './sound.ts';
@@ -32,6 +32,8 @@ export class Browser {
   readonly name: string;
   readonly id: DeviceId;
   readonly person: Person;
+  /** The files that the book had when the page was last connected. */
+  book = BOOK.files;
   readonly #options: BrowserOptions;
   readonly #storage = new MemoryStorage();
   readonly #usedAt = new Map<Computer, Millis>();

@@ -139,7 +139,7 @@ export class Computer {
     return () => this.#listeners.delete(listener);
   }
 
-  emit(kind: 'members' | 'playing'): void {
+  emit(kind: 'catalog' | 'members' | 'playing'): void {
     if (kind === 'playing') this.#runner?.check();
     this.#publish({ kind });
   }

@@ -7,7 +7,20 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { chance, pick } from '../chance.ts';
 import { Browser } from './browser.ts';
 import { Computer } from './computer.ts';
-import { ALL_SONGS, clockText, library, offsetOf, PEOPLE, type Song, songWith, starterOf, WORKS } from './music.ts';
+import {
+  ALL_SONGS,
+  BOOK,
+  clockText,
+  library,
+  offsetOf,
+  PEOPLE,
+  type Person,
+  type Song,
+  songWith,
+  starterOf,
+  type Work,
+  WORKS,
+} from './music.ts';
 import { type Device, Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
 import { KitchenSpeaker } from './speaker.ts';
@@ -32,6 +45,7 @@ export class House {
   readonly story: string[] = [];
   fault: string | undefined;
   isSplit = false;
+  readonly #areClocksRight: boolean;
 
   constructor({ seed, time, loadPage, isVerbose }: HouseOptions) {
     const random = chance(seed, 'house');
@@ -39,6 +53,7 @@ export class House {
     const delays = chance(seed, 'replication');
     const onError = (error: unknown): void => this.fail((error as Error).stack ?? messageOf(error));
     this.time = time;
+    this.#areClocksRight = areClocksRight;
 
     this.computers = ['computer A', 'computer B'].map((name, i) => {
       const computer: Computer = new Computer({
@@ -93,6 +108,11 @@ export class House {
     return this.isSplit ? [] : this.computers.filter(({ isUp }) => isUp);
   }
 
+  /** Whether both computers are linked, and their clocks are right. */
+  get isCalm(): boolean {
+    return this.#areClocksRight && this.#linked.length === this.computers.length;
+  }
+
   reachesSpeaker(computer: Computer | undefined): boolean {
     const own = this.speaker.computer;
     return computer?.isUp === true && (computer === own || (own.isUp && !this.isSplit));
@@ -130,18 +150,20 @@ export class House {
   /** Brings the oracle up to date, and checks where each computer would continue each work. */
   async check(): Promise<void> {
     this.oracle.catchUp(this.#linked, this.browsers);
+    for (const browser of this.browsers) if (browser.computer) browser.book = BOOK.files;
 
-    for (const computer of this.computers.filter(({ isUp }) => isUp)) {
-      const stores = { people: await computer.people((people) => people), library };
-      for (const person of PEOPLE) {
-        const progress = progressOf(profileNamed(person).profile, stores);
-        for (const work of WORKS) {
-          const place = progress.continuationOf(recordingOf(work.files[0]?.id, library)!);
-          const offsetMs = place ? offsetOf(songWith(place.recording.id), place.positionMs) : 0;
-          this.oracle.checkPlace(computer, { person, work }, offsetMs);
-        }
-      }
-    }
+    for (const computer of this.computers.filter(({ isUp }) => isUp))
+      for (const person of PEOPLE)
+        for (const work of WORKS)
+          this.oracle.checkPlace(computer, { person, work }, await this.placeOn(computer, person, work));
+  }
+
+  /** The offset at which a computer would continue a work. */
+  async placeOn(computer: Computer, person: Person, work: Work): Promise<Millis> {
+    const stores = { people: await computer.people((people) => people), library };
+    const progress = progressOf(profileNamed(person).profile, stores);
+    const place = progress.continuationOf(recordingOf(work.files[0]?.id, library)!);
+    return place ? offsetOf(songWith(place.recording.id), place.positionMs) : 0;
   }
 
   /** Call this once every device has sent what it played. */

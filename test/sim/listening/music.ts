@@ -5,7 +5,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { toSongJson } from '../../../peer/library/song-json.ts';
-import { albumFiles, file, libraryWith } from '../../fixtures/parts/library.ts';
+import { albumFiles, deleted, file, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
 
 export const PEOPLE = ['Anna', 'Ben'] as const;
 export type Person = (typeof PEOPLE)[number];
@@ -21,19 +21,40 @@ const albumOf = (person: Person) =>
 
 const files = {
   book: albumFiles(['Tide 1', 'Tide 2', 'Tide 3'], { album: 'Tide', genre: ['Audiobook'], durationMs: 360_000 }),
+  wholeBook: albumFiles(['Tide'], { album: 'Tide', genre: ['Audiobook'], durationMs: 1_080_000, codec: 'aac' }),
   podcast: albumFiles(['Monday', 'Tuesday'], { album: 'News', genre: ['Podcast'], durationMs: 300_000 }),
   set: albumFiles(['DJ set'], { album: 'Live', durationMs: 1_260_000 }),
   Anna: albumOf('Anna'),
   Ben: albumOf('Ben'),
 };
 
-export const library = libraryWith(Object.values(files).flat());
+const { wholeBook, ...atFirst } = files;
+const newLibrary = () => libraryWith(Object.values(atFirst).flat());
+
+/** All computers share it. */
+export let library = newLibrary();
+let cut: 'book' | 'wholeBook' = 'book';
+
+export function resetLibrary(): void {
+  library = newLibrary();
+  cut = 'book';
+}
+
+/** Replaces the book's three parts with one file, or the reverse. */
+export function cutAgain(): void {
+  for (const old of files[cut]) putFiles(library, old.song, [deleted(old)]);
+  cut = cut === 'book' ? 'wholeBook' : 'book';
+  for (const added of files[cut]) putFiles(library, added.song, [added]);
+}
 
 export type Song = SongJson & { readonly id: SongId };
 
 const SONGS = new Map(
   Object.values(files).flatMap((list) =>
-    list.map(({ song }) => [song as string, toSongJson(song, { library, isOnline: () => true }) as Song] as const),
+    list.map(({ song }) => {
+      const view = { library: list === wholeBook ? libraryWith(wholeBook) : library, isOnline: () => true };
+      return [song as string, toSongJson(song, view) as Song] as const;
+    }),
   ),
 );
 
@@ -53,19 +74,30 @@ export const starterOf = (song: Song): Person | undefined => PEOPLE.find((person
 /** The files that share one place: a book, an episode or a long recording. */
 export interface Work {
   readonly name: string;
+  /** Those that the library lists now. */
   readonly files: readonly Song[];
+  /** Every list of files that it may have. */
+  readonly cuts: readonly (readonly Song[])[];
 }
 
+export const BOOK: Work = {
+  name: 'Tide',
+  get files() {
+    return listOf(cut);
+  },
+  cuts: [listOf('book'), listOf('wholeBook')],
+};
+
 export const WORKS: readonly Work[] = [
-  { name: 'Tide', files: listOf('book') },
-  ...[...listOf('podcast'), ...listOf('set')].map((song) => ({ name: song.title, files: [song] })),
+  BOOK,
+  ...[...listOf('podcast'), ...listOf('set')].map((song) => ({ name: song.title, files: [song], cuts: [[song]] })),
 ];
 
-export const workOf = (song: Song): Work | undefined => WORKS.find((work) => work.files.includes(song));
+export const workOf = (song: Song): Work | undefined => WORKS.find((work) => work.cuts.flat().includes(song));
 
 /** A position, counted from the start of the song's work. */
 export const offsetOf = (song: Song, positionMs: Millis): Millis =>
-  (workOf(song)?.files.indexOf(song) ?? 0) * song.durationMs + positionMs;
+  Math.max(0, ...(workOf(song)?.cuts.map((one) => one.indexOf(song)) ?? [])) * song.durationMs + positionMs;
 
 export const lengthOf = (work: Work): Millis => work.files.reduce((sum, { durationMs }) => sum + durationMs, 0);
 

@@ -69,7 +69,7 @@ export class Oracle {
   /** The times at which each song began, if it was heard to its end. Two that begin at once are one play. */
   readonly heardWhole = new Map<Song, Set<Millis>>();
   /** How often each invariant was put to the test. */
-  readonly checks = { places: 0, queues: 0, hidden: 0, plays: 0 };
+  readonly checks = { places: 0, queues: 0, hidden: 0, plays: 0, trips: 0, offers: 0, cuts: 0 };
   readonly #options: OracleOptions;
   readonly #runs = new Map<Device, Run>();
   readonly #ended = new Map<Device, Run>();
@@ -114,6 +114,7 @@ export class Oracle {
 
     for (const [knower, facts] of this.#unsent) {
       for (const fact of facts) {
+        if (!knower.computer) this.places.arrivals.set(fact, Infinity);
         if (!knower.computer || fact.savedAt > this.#now - NEWS_MS) continue;
         // After a failover, it may be on either computer until they meet.
         const used = knower.computersSince?.(fact.savedAt - NEWS_MS) ?? [];
@@ -121,6 +122,7 @@ export class Oracle {
 
         this.knownTo(knower.computer).add(fact);
         facts.delete(fact);
+        if (this.places.arrivals.has(fact)) this.places.arrivals.set(fact, this.#now);
       }
     }
 
@@ -172,7 +174,10 @@ export class Oracle {
 
     this.places.all.push(stretch);
     this.#send(device, stretch);
-    if (!computer) this.knownTo(device).add(stretch);
+    if (computer) return;
+
+    this.knownTo(device).add(stretch);
+    this.places.arrivals.set(stretch, Infinity);
   }
 
   #offsetIn({ offsetMs, at }: Run): Millis {
@@ -238,8 +243,13 @@ export class Oracle {
       isChoice
         ? name !== device.name && endAt > rivalsSince
         : !origin.devices.includes(name) && endAt > rivalsSince - MOMENT_MS;
+    // A late place that arrives meanwhile holds until the device's next report.
+    const hasJustArrived = (stretch: Stretch): boolean => {
+      const at = this.places.arrivals.get(stretch) ?? Infinity;
+      return stretch.device !== device.name && at > Math.max(origin.at, now - REPEATED_MS - NEWS_MS) && at <= now;
+    };
     const isShared =
-      this.places.of(person, work).some(isRival) ||
+      this.places.of(person, work).some((one) => isRival(one) || hasJustArrived(one)) ||
       [...this.#runs].some(([other, one]) => other !== device && one.person === person && workOf(one.song) === work);
 
     // When computers meet, another version of a queue can take a device's music away. That is like a crash.
@@ -278,7 +288,7 @@ export class Oracle {
       if (shown !== undefined) this.checks.queues += 1;
       // A book that comes after something else continues in whichever file has the place.
       const entered = shown && workOf(shown) !== workOf(song) ? workOf(shown) : undefined;
-      const isShown = shown === undefined || shown === next || (next && entered?.files.includes(next));
+      const isShown = shown === undefined || shown === next || (next && entered && workOf(next) === entered);
       if (!isShown) fail(`${played}, but the queue showed ${shown?.title ?? 'nothing'}`);
 
       if (hidden.some((one) => starterOf(one) === starterOf(song))) this.checks.hidden += 1;

@@ -48,6 +48,8 @@ export interface Question {
 export class Places {
   readonly #areClocksRight: boolean;
   readonly all: Stretch[] = [];
+  /** The times by which late stretches had reached a computer; Infinity while they are on their way. */
+  readonly arrivals = new Map<object, Millis>();
 
   constructor({ areClocksRight }: { readonly areClocksRight: boolean }) {
     this.#areClocksRight = areClocksRight;
@@ -64,7 +66,9 @@ export class Places {
 
     const ranges = stretches.flatMap((stretch): Range[] => {
       const beating = knownOnes.filter((one) => this.#areClocksRight || (one.knew.has(stretch) && !stretch.isResent));
-      const spareMs = stretch.endAt - Math.max(...beating.map(({ savedAt }) => savedAt));
+      const savedAt = Math.max(...beating.map((one) => one.savedAt));
+      const spareMs = stretch.endAt - savedAt;
+      if (savedAt < (this.arrivals.get(stretch) ?? -Infinity) && isFurtherOn(stretch, stretches)) return [stretch];
       if (spareMs < 0) return [];
 
       const { fromMs, toMs, isChoice, countedMs = 0 } = stretch;
@@ -85,6 +89,14 @@ export class Places {
   }
 }
 
+/** Whether a late stretch may have beaten what was heard elsewhere since. trip.ts checks when exactly it does. */
+function isFurtherOn(late: Stretch, all: readonly Stretch[]): boolean {
+  const since = all.filter(({ device, endAt }) => device !== late.device && endAt > late.endAt - TOLERANCE_MS);
+  // A choice of the start may be Mark as finished.
+  const endMs = late.isChoice && late.toMs === 0 ? Infinity : late.toMs;
+  return since.some(({ fromMs }) => fromMs < endMs + TOLERANCE_MS);
+}
+
 type Slack = Pick<Question, 'aheadMs' | 'work'>;
 
 function includes({ fromMs, toMs }: Range, offsetMs: Millis, { work, aheadMs = 0 }: Slack): boolean {
@@ -92,8 +104,10 @@ function includes({ fromMs, toMs }: Range, offsetMs: Millis, { work, aheadMs = 0
   if (offsetMs <= TOLERANCE_MS && fromMs <= FALSE_START_MS + TOLERANCE_MS) return true;
 
   // After the credits comes the next file, and a finished work starts over.
-  const fileMs = lengthOf(work) / work.files.length;
-  const fileEndMs = Math.max(1, Math.ceil(toMs / fileMs)) * fileMs;
-  const isInCredits = fileEndMs - toMs <= Math.min(CREDITS.ms, fileMs * CREDITS.share) + TOLERANCE_MS;
-  return isInCredits && Math.abs(offsetMs - (fileEndMs % lengthOf(work))) <= TOLERANCE_MS;
+  return work.cuts.some((files) => {
+    const fileMs = lengthOf(work) / files.length;
+    const fileEndMs = Math.max(1, Math.ceil(toMs / fileMs)) * fileMs;
+    const isInCredits = fileEndMs - toMs <= Math.min(CREDITS.ms, fileMs * CREDITS.share) + TOLERANCE_MS;
+    return isInCredits && Math.abs(offsetMs - (fileEndMs % lengthOf(work))) <= TOLERANCE_MS;
+  });
 }

@@ -2,11 +2,12 @@
 import { integerBetween, type Random } from '../../../lib/random.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { chance, pick } from '../chance.ts';
-import { type Action, ACTIONS, listenInApp, type Scene } from './actions.ts';
+import { ACTIONS, listenInApp } from './actions.ts';
 import { House } from './house.ts';
-import { PEOPLE, WORKS } from './music.ts';
+import { PEOPLE, resetLibrary, WORKS } from './music.ts';
 import type { Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
+import type { Action, Scene } from './scene.ts';
 import { inVirtualTime, Time } from './time.ts';
 
 const ACTIONS_PER_STORY = 20;
@@ -71,6 +72,7 @@ async function reconnect(house: House): Promise<void> {
 }
 
 export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false } = {}): Promise<Outcome> {
+  resetLibrary();
   const time = new Time();
   return inVirtualTime(time, chance(seed, 'product'), async () => {
     const house = new House({ seed, time, loadPage, isVerbose });

@@ -43,7 +43,19 @@ export const LISTENING_FAULTS: readonly Mutation[] = [
   {
     name: 'late-place-always-counts',
     why: 'A phone that comes home replaces a place that was heard later.',
-    patches: [{ file: 'lib/playback/progress.ts', find: '<= this.#stampsOf(recording).plausible', replace: '< 0' }],
+    patches: [{ file: 'lib/playback/progress.ts', find: '<= this.latestStampIn(recording)', replace: '< 0' }],
+    trace,
+  },
+  {
+    name: 'seconds-at-home-erase-a-trip',
+    why: "A trip's place loses to any listening at home since.",
+    patches: [{ file: 'lib/playback/trips.ts', find: '!isTakenBack && beatsHouse(last, progress)', replace: 'false' }],
+    trace,
+  },
+  {
+    name: 'place-stays-in-former-files',
+    why: 'A book that is cut again loses its place.',
+    patches: [{ file: 'peer/user-data/stored-marks.ts', find: 'later(own, this.fromOtherCuts(file))', replace: 'own' }],
     trace,
   },
   {

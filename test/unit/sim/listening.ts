@@ -12,7 +12,7 @@ t.test('books continue, queues play what they show, and plays count for who star
   for (const seed of SEEDS) outcomes.push(await playStory(seed, loadPage));
 
   t.same(outcomes.filter(({ fault }) => fault).map(describeFailure), []);
-  for (const kind of ['places', 'queues', 'hidden', 'plays'] as const)
+  for (const kind of ['places', 'queues', 'hidden', 'plays', 'trips', 'offers', 'cuts'] as const)
     t.ok(
       outcomes.some(({ checks }) => checks[kind] > 0),
       `the stories have checked ${kind}`,

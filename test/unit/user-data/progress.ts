@@ -2,7 +2,8 @@
 import t from 'tap';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Report } from '../../../lib/playback/progress.ts';
-import { bookmarksJson } from '../../../peer/playback/bookmarks-json.ts';
+import { withWinningTrips } from '../../../lib/playback/trips.ts';
+import { bookmarksJson, withDelay } from '../../../peer/playback/bookmarks-json.ts';
 import { progressOf, recordingOf, saveProgress } from '../../../peer/library/progress.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
@@ -44,7 +45,7 @@ function house(options: Partial<PeopleInMemoryOptions> = {}) {
     clock,
     /** Saves places, and then lets ten minutes pass. */
     async save(places: readonly Report[], who = ANNA): Promise<void> {
-      await saveProgress(who, { people, library }, (progress) => progress.addAll(places));
+      await saveProgress(who, { people, library }, (progress) => progress.addAll(withWinningTrips(places, progress)));
       await people.settled();
       clock.wall += 10 * MINUTE_MS;
     },
@@ -176,6 +177,49 @@ t.test('a late place is accepted only if it was heard after the latest place or 
       `those from after a ${what} are stored`,
     );
   }
+});
+
+const TRIP = [late(place('One', END_MS), 601), late(place('Two', 7 * MINUTE_MS), 600)];
+const everyQuarterMinute = Array.from({ length: 19 }, (_, i) => place('One', 2 * MINUTE_MS + (i + 1) * 15_000));
+
+for (const [what, atHome, expected] of [
+  ['a few seconds', [place('One', 135_000)], 'Two 7, 13 left'],
+  ['many reports in under five minutes', everyQuarterMinute, 'Two 7, 13 left'],
+  ['five minutes in all', [place('One', 5 * MINUTE_MS), place('One', 7 * MINUTE_MS)], 'One 7, 23 left'],
+  ['a jump', [{ ...place('One', 3 * MINUTE_MS), isJump: true }, place('One', 4 * MINUTE_MS)], 'One 4, 26 left'],
+  ["a music app's step back", [place('One', MINUTE_MS), place('One', 3 * MINUTE_MS)], 'One 3, 27 left'],
+  ['Mark as finished', markBook(true), 'finished'],
+] as const) {
+  t.test(`after a trip and ${what} at home, the book continues at ${expected}`, async (t) => {
+    const { save, continues, finished, clock } = house();
+    await save([{ ...place('One', 2 * MINUTE_MS), isJump: true }]);
+    clock.wall += 600 * MINUTE_MS;
+    for (const report of atHome) await save([report]);
+
+    await save(TRIP);
+    t.equal(continues(), expected);
+    t.equal((await finished()).includes('One'), !expected.startsWith('One'));
+  });
+}
+
+t.test('a trip wins across the end of a part at home, but only if it is further on', async (t) => {
+  for (const [minutes, expected] of [
+    [3, 'Two 3, 17 left'],
+    [1, 'Two 2, 18 left'],
+  ] as const) {
+    const { save, continues, clock } = house();
+    await save([place('One', 9 * MINUTE_MS)]);
+    clock.wall += 60 * MINUTE_MS;
+    await save([place('One', END_MS), place('Two', 0)]);
+    await save([place('Two', 2 * MINUTE_MS)]);
+    await save([late(place('Two', minutes * MINUTE_MS), 60)]);
+    t.equal(continues(), expected);
+  }
+});
+
+t.test('a slow request makes a place no later than it was, and a wrong clock no earlier', async (t) => {
+  const ageAfter = (ms: number) => withDelay([late(place('One', 0), 1)], { places: [], sentAt: 0 }, ms)[0]?.lateByMs;
+  t.same([-5_000, 5_000, 90_000].map(ageAfter), [MINUTE_MS, MINUTE_MS + 5_000, MINUTE_MS]);
 });
 
 t.test('a late place keeps the time at which it was heard, so a second phone can follow the first', async (t) => {

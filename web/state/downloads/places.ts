@@ -9,6 +9,7 @@ import { offline } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { queueOldBookmarks } from '../player/bookmarks.ts';
 import { isAtHome, owner } from './owner.ts';
+import { noteTrips, settleTrips } from './trips.ts';
 
 async function send(): Promise<void> {
   const who = owner.peek();
@@ -26,9 +27,14 @@ async function send(): Promise<void> {
   changes.ownBookmarks.value += 1;
 }
 
-let sending = Promise.resolve();
-const sendInTurn = (): Promise<void> => (sending = sending.then(send).catch(console.warn));
+function settleIfSent(): void {
+  if (isConnected.peek() && owner.peek()?.outbox.places().length === 0) settleTrips().catch(console.warn);
+}
 
+let sending = Promise.resolve();
+const sendInTurn = (): Promise<void> => (sending = sending.then(send).then(settleIfSent).catch(console.warn));
+
+offline.noteTrips = noteTrips;
 offline.places = {
   add: (place) => owner.peek()?.outbox.addPlace(place),
   send: () => sendInTurn().then(() => owner.peek()?.outbox.places().length === 0),

@@ -81,7 +81,8 @@ export function progressIn(songs: readonly SongJson[]): Progress {
 }
 
 /** Stores what has changed in a `progressIn` these songs. */
-function keep({ changed }: Progress, songs: readonly SongJson[]): void {
+function keep(progress: Progress, songs: readonly SongJson[]): void {
+  const { changed } = progress;
   const all: Bookmark[] = [];
   const finished: Finished[] = [];
 
@@ -99,6 +100,7 @@ function keep({ changed }: Progress, songs: readonly SongJson[]): void {
     if (finishedAt !== undefined) finished.push({ ...entry, finishedAtMs: finishedAt, ...(place && { place }) });
   }
   save([...all, ...without(own.peek().all, changed)], [...finished, ...without(own.peek().finished, changed)]);
+  offline.noteTrips?.(progress, songs);
 }
 
 /** Notes the places that were added to a `progressIn` these songs. */

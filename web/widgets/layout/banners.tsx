@@ -30,10 +30,16 @@ lazyModule(async () => {
   scanBanner.value = <ScanBanner />;
 });
 
-const takeOverOffer = signal<VNode | null>(null);
+const downloadOffers = signal<VNode | null>(null);
 lazyModule(async () => {
   const { TakeOverOffer } = await import('./take-over-offer.tsx');
-  takeOverOffer.value = <TakeOverOffer />;
+  const { TripOffers } = await import('./trip-offers.tsx');
+  downloadOffers.value = (
+    <>
+      <TakeOverOffer />
+      <TripOffers />
+    </>
+  );
 });
 
 /** Being offline is nothing to worry about for someone who has brought music along. */
@@ -69,7 +75,7 @@ export const Banners = (): VNode =>
       <UnrestrictedBanner />
       <IndexingBanner />
       {scanBanner.value}
-      {takeOverOffer.value}
+      {downloadOffers.value}
       <ErrorBoundary>{session.value?.machine && status.value?.mayReplace && <Replacement />}</ErrorBoundary>
     </>
   ) : (

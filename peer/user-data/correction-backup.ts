@@ -29,6 +29,8 @@ const EDIT_LINE = defineLine('edit', {
   track: codec.optional(codec.hexId<SongId>()),
   replaced: codec.optional(fingerprintsField),
   keptAlbumArtist: codec.optional(tagField),
+  /** The better file that shows the edit, for a house that has never had the edited one. */
+  shownAs: codec.optional(codec.hexId<SongId>()),
 });
 
 const FORMER_ID_LINE = defineLine('formerId', {
@@ -71,6 +73,14 @@ function targetOf(
     : library.recordings.correctionTarget(idOf(song));
 }
 
+/** Names can't lead to the better file, because the backup has the edited names and the file has its own. */
+function editTargetOf(line: EditRecord, context: MergeContext<People>): CorrectionTarget {
+  const { library } = context;
+  const { song, shownAs } = line;
+  const hasOnlyBetterFile = shownAs !== undefined && !library.entry(song) && library.entry(shownAs) !== undefined;
+  return hasOnlyBetterFile ? library.recordings.correctionTarget(shownAs) : targetOf(line, context);
+}
+
 function restoreFormerId(line: FormerIdLine, context: MergeContext<People>): Change[] {
   const { id: song, madeFor = song } = targetOf(line, context);
   const parts = { song, role: line.role, id: line.id };
@@ -81,7 +91,7 @@ function restoreFormerId(line: FormerIdLine, context: MergeContext<People>): Cha
 function restoreEdit(line: EditRecord, context: MergeContext<People>): Change[] {
   const { people, library, count, skip } = context;
   const { field, value, profile: by, atMs: at, replaced, keptAlbumArtist } = line;
-  const { id: song, madeFor } = targetOf(line, context);
+  const { id: song, madeFor } = editTargetOf(line, context);
 
   const current = people.corrections.all().get(song)?.get(field)?.value ?? library.correctionOf(song)?.[field];
   if (current !== undefined) {
@@ -102,12 +112,15 @@ export const correctionBackup: Backup<People, EditRecord | FormerIdLine> = {
     grouping: parseEdit,
     formerId: FORMER_ID_LINE.decode,
   },
-  *export({ people }) {
+  *export({ people, library }) {
     const all = [...people.corrections.all()].flatMap(([song, fields]) =>
       [...fields].map(([field, edit]) => ({ song, field, ...edit })),
     );
     all.sort((a, b) => a.lamport - b.lamport);
-    for (const { song, field, value, by, at, madeFor, replaced, keptAlbumArtist } of all)
+    for (const edit of all) {
+      const { song, field, value, by, at, madeFor, replaced, keptAlbumArtist } = edit;
+      const track = library.recordings.correctedTrack(song, edit);
+      const isOtherFile = library.entry(track)?.audio !== library.entry(song)?.audio;
       yield {
         type: typeOf(field),
         song,
@@ -118,7 +131,10 @@ export const correctionBackup: Backup<People, EditRecord | FormerIdLine> = {
         track: madeFor,
         replaced,
         keptAlbumArtist,
+        // A split may be what tells the two files apart.
+        ...(isOtherFile && !isGroupingField(field) && { shownAs: track }),
       };
+    }
 
     for (const { madeFor, ...former } of people.corrections.formerIds())
       yield { type: 'formerId', ...former, track: madeFor };

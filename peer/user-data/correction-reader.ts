@@ -2,10 +2,13 @@
 import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
+import { genresIn } from '../../lib/music/genre-list.ts';
+import { isAudiobookGenre, isPodcastGenre } from '../../lib/playback/resumable.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Correction, CorrectionScope } from '../../storage/library/correction.ts';
 import { isGroupingField } from '../../storage/library/manual-grouping.ts';
 import { hasLapsed } from '../../storage/library/replaced-tags.ts';
+import { holdsThroughTwin } from '../../storage/library/respelled-twins.ts';
 import { readChosenCover } from './base/chosen-cover.ts';
 import type { Writer } from './base/writer.ts';
 import { type Corrected, CORRECTION_KEY, type CorrectionRecord, type Field } from './correction-records.ts';
@@ -87,10 +90,34 @@ export class CorrectionReader {
     const tracks = new Map<SongId, ReadonlyMap<Field, CorrectionRecord>>();
     for (const [track, fields] of this.byTrack()) {
       const files = [...fields.values()].some(({ replaced }) => replaced) ? await this.writer.filesOf(track) : [];
-      const current = [...fields].filter(([field, { replaced }]) => !hasLapsed(field, replaced, files));
+      const current = [...fields].filter(
+        ([field, edit]) => !hasLapsed(field, edit.replaced, files) || this.#holdsThroughTwin(track, field, edit),
+      );
       if (current.length > 0) tracks.set(track, new Map(current));
     }
     return tracks;
+  }
+
+  #holdsThroughTwin(track: SongId, field: Field, edit: CorrectionRecord): boolean {
+    const { recordings } = this.writer;
+    const song = recordings.playable(track);
+    return song !== undefined && holdsThroughTwin({ ...edit, field }, song, recordings.twinsOf(song));
+  }
+
+  /** The genre that last made a song a book or a podcast: that of an edit, or else of its files. */
+  async spokenGenreOf(song: SongId): Promise<string | undefined> {
+    const { recordings } = this.writer;
+    const track = recordings.trackOf(song);
+    const current = this.within(recordings.correctionScope(track)).filter(({ field }) => field === 'genre');
+    const earlier = current.flatMap((edit) => [
+      ...(this.shown().replaced.get(CORRECTION_KEY.of(edit))?.values() ?? []),
+    ]);
+    const edits = [...current, ...earlier].sort((a, b) => b.at - a.at);
+
+    const files = await this.writer.filesOf(track);
+    const lists = [...edits.map(({ value }) => genresIn(String(value))), ...files.map(({ tags }) => tags.genre)];
+    const latest = lists.find((genres) => genres.some(isAudiobookGenre));
+    return latest?.find(isPodcastGenre) ?? latest?.find(isAudiobookGenre);
   }
 
   /** All corrections, by the ids that they are stored under. */

@@ -7,7 +7,7 @@ import { splitDisc } from '../../lib/music/names.ts';
 import { type CreditEdits, withEditedCredits } from './edited-credits.ts';
 import { type FormerId, idsBeforeEdits } from './former-ids/ids-before-edits.ts';
 import { titleWithVersion } from './names.ts';
-import { labelOf, type ManualGrouping, mergeKeyOf } from './manual-grouping.ts';
+import { labelOf, type ManualGrouping, mergedDiscOf, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
 import { titleWithoutSubtitle } from './spoken/subtitle.ts';
 import { withBookDetails } from './spoken/book-details.ts';
@@ -31,6 +31,8 @@ export interface CorrectionOrigin {
   readonly at: number;
   /** The stable id of the entry. Releases before 0.3 don't record it. */
   readonly madeFor?: SongId | undefined;
+  /** The fingerprints of the tag that it replaced, if it can lapse. */
+  readonly replaced?: readonly string[] | undefined;
 }
 
 /** The corrections that belong to a song. */
@@ -67,6 +69,12 @@ function mergedAlbumOf({ edition, album, albumArtist }: Correction): Pick<Correc
   };
 }
 
+/** The disc that an edit or a merge by hand gives a song. An edit overrules the merge, unless it is older. */
+function chosenDiscOf({ edition, disc }: Correction): number | undefined {
+  const merged = mergedDiscOf(edition);
+  return merged && (disc === undefined || disc === merged.editBefore) ? merged.disc : disc;
+}
+
 /** A file's description with a correction applied. @param others the entry's further files */
 export function corrected(
   file: FileDescription,
@@ -95,7 +103,8 @@ export function corrected(
 
   const tags = { ...credited, ...fields, ...merged, albumArtist: credited.albumArtist };
   if (merged.album) tags.disc = splitDisc(file.tags.album).disc || file.tags.disc;
-  if (fields.disc !== undefined) Object.assign(tags, { album: splitDisc(tags.album).album, disc: fields.disc });
+  const disc = chosenDiscOf(current);
+  if (disc !== undefined) Object.assign(tags, { album: splitDisc(tags.album).album, disc });
   if (genre !== undefined) tags.genre = [...new Set(genresIn(genre))].slice(0, TAG_VALUES_MAX);
   tags.title = titleWithVersion(fields.title ?? titleWithoutSubtitle(file, tags.genre), labelOf(recording));
 

@@ -4,11 +4,13 @@
 // Twins are entries whose files have the same tags. They share their corrections, which would otherwise separate them.
 // Look-alikes have the same tags too, but may be different songs, as the parts of a book are. A correction of one of
 // them is stored under its stable id, and isn't shared (see `correctionTarget` in recordings.ts).
+// A replacement keeps the edits of a deleted entry even if they are no longer twins (replacements.ts).
 import type { SongId } from '../../lib/ids.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
 import type { Correction, Corrections } from './correction.ts';
 import { folderOf, groupingOf } from './grouping/inheritance.ts';
 import type { Recordings } from './recordings.ts';
+import { shownNamesOf, withoutRespelledLapsing } from './respelled-twins.ts';
 
 /** The audios whose corrections depend on other entries. Each key stands for one such dependency, and only serves to
  *  compare two of these maps. */
@@ -24,13 +26,12 @@ export function correctionWithInherited(
 ): Correction | undefined {
   const twins = recordings.twinsOf(song);
   const hasLookAlikes = twins.length > 0 && recordings.lookAlikesOf(song).length > 0;
-  const newestOf = (songs: readonly LibrarySong[]): Correction | undefined => {
-    // Among look-alikes, a correction under a stable id only counts for the entry that has this id.
-    const withStableIds = hasLookAlikes ? [song] : songs;
-    return corrections?.of(recordings.scopeOf(songs, withStableIds));
-  };
+  // Among look-alikes, a correction under a stable id only counts for the entry that has this id.
+  const scopeOf = (songs: readonly LibrarySong[]) => recordings.scopeOf(songs, hasLookAlikes ? [song] : songs);
+  const newestOf = (songs: readonly LibrarySong[]): Correction | undefined => corrections?.of(scopeOf(songs));
 
-  const shared = newestOf([song, ...twins]);
+  const newest = corrections?.of(recordings.withReplaced(scopeOf([song, ...twins]), [song]));
+  const shared = newest && withoutRespelledLapsing(newest, song, twins);
   // These two fields record that a person has split or merged songs or albums by hand (manual-grouping.ts). A split
   // tells twins apart, so unlike a corrected tag it must not reach them all.
   if (!shared?.recording && !shared?.edition) return shared;
@@ -44,6 +45,24 @@ export function correctionWithInherited(
   return { ...shared, ...groupingOf(song, twins, newestOf), formerIds };
 }
 
+/** An entry may be any link in a chain of replacements, so the keys name all the entries whose edits pass through it. */
+function heirsByReplacement(
+  song: LibrarySong,
+  twins: readonly LibrarySong[],
+  recordings: Recordings,
+  corrections: Corrections | undefined,
+): [key: string, heir: SongId][] {
+  const earlier = recordings.replacements.before(song);
+  const later = recordings.replacements.after(song);
+  if (earlier.length + later.length === 0) return [];
+
+  const sources = [song, ...twins, ...earlier];
+  if (!corrections?.of(recordings.scopeOf(sources))) return [];
+
+  const ids = sources.map(({ id }) => id).sort();
+  return [...twins, ...later].map((heir) => [`${ids.join()} ${heir.id}`, heir.audio]);
+}
+
 /** Finds the heirs of these entries. Call it before and after changing them, and pass both to `changedHeirs`. */
 export function correctionHeirsOf(
   songs: Iterable<LibrarySong>,
@@ -53,11 +72,16 @@ export function correctionHeirsOf(
   let heirs: Map<string, SongId> | undefined;
   for (const song of songs) {
     const twins = recordings.twinsOf(song);
+    for (const [key, heir] of heirsByReplacement(song, twins, recordings, corrections))
+      (heirs ??= new Map()).set(key, heir);
     if (twins.length === 0) continue;
 
-    // Each twin inherits this entry's correction. The key includes the folder, because a split stays within it.
-    if (corrections?.of(recordings.scopeOf([song])))
-      for (const twin of twins) (heirs ??= new Map()).set(song.id + twin.id + folderOf(song), twin.audio);
+    // Each twin inherits this entry's correction. The key includes the folder, because a split stays within it, and
+    // the names that the entry shows, because respelled-twins.ts reads them.
+    if (corrections?.of(recordings.scopeOf([song]))) {
+      const state = folderOf(song) + JSON.stringify(shownNamesOf(song));
+      for (const twin of twins) (heirs ??= new Map()).set(song.id + twin.id + state, twin.audio);
+    }
 
     // An entry that turns twins into look-alikes, or back, changes which corrections they share. So being a look-alike
     // is a dependency too, whose key is the look-alike's id alone.

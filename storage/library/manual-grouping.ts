@@ -12,6 +12,20 @@ const MERGE = 'merge: ';
 const FORMERLY = '\nformerly: ';
 const FORMER_LABELS_MAX = 4;
 
+// The merge of an album may end with these two lines, in this order. Release 0.10 reads the line after the key as an
+// earlier edit of the album artist, which is harmless because no edit has such a value.
+const DISC_LINE = /\n\tdisc (\d+), volume (\d+)(?:, edited (\d+))?/;
+const VERSION_LINE = '\n\tversion ';
+
+/** Where a merge has put a song, because the albums' numbers clashed. */
+export interface MergedDisc {
+  readonly disc: number;
+  /** The number in the name of its former album, or 0. */
+  readonly volume: number;
+  /** An earlier edit of the disc, which the merge overrules. */
+  readonly editBefore?: number | undefined;
+}
+
 export const splitAs = (label: string): string => SPLIT + label;
 /** @param key for songs, any id; for albums, one line each for the artist, the name, any earlier edit of the
  *  name, and any earlier edit of the album artist */
@@ -21,9 +35,32 @@ const after = (prefix: string, value = ''): string =>
   value.startsWith(prefix) ? (value.slice(prefix.length).split(FORMERLY)[0] as string) : '';
 
 /** The half that stays behind has a split without a name. */
-export const isSplit = (value = ''): boolean => value.startsWith(SPLIT);
-export const labelOf = (value?: string): string => after(SPLIT, value);
-export const mergeKeyOf = (value?: string): string => after(MERGE, value);
+export const isSplit = (value = ''): boolean => value.startsWith(SPLIT) || value.includes(VERSION_LINE);
+export const labelOf = (value?: string): string =>
+  after(SPLIT, value) || (after(MERGE, value).split(VERSION_LINE)[1] ?? '');
+export const mergeKeyOf = (value?: string): string => after(MERGE, value).split('\n\t')[0] as string;
+
+export function withMergedDisc(merge: string, { disc, volume, editBefore }: MergedDisc): string {
+  return `${merge}\n\tdisc ${disc}, volume ${volume}${editBefore === undefined ? '' : `, edited ${editBefore}`}`;
+}
+
+export function mergedDiscOf(value = ''): MergedDisc | undefined {
+  const [, disc, volume, edited] = DISC_LINE.exec(value) ?? [];
+  if (disc === undefined) return undefined;
+  return { disc: Number(disc), volume: Number(volume), editBefore: edited === undefined ? undefined : Number(edited) };
+}
+
+/** A merge without any split of the merged album. Undefined for anything but a merge. */
+export function onlyMerge(value?: string): string | undefined {
+  const [merge] = after(MERGE, value).split(VERSION_LINE);
+  return merge ? MERGE + merge : undefined;
+}
+
+/** Splits a song off its album. It keeps any merge, or songs of two merged albums would return to their own. */
+export function splitKeepingMerge(label: string, value?: string): string {
+  const merge = onlyMerge(value);
+  return merge ? merge + VERSION_LINE + label : splitAs(label);
+}
 
 /** The names of the current split and of earlier ones, latest first. */
 export const allLabelsOf = (value?: string): string[] =>

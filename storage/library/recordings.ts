@@ -11,6 +11,7 @@ import { haveOtherConductors } from './grouping/conductors.ts';
 import { areNeighbours, areNumberedAsSeries, areOtherParts } from './grouping/parts.ts';
 import { areOtherPerformances, CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
 import { bestFirst } from './quality.ts';
+import { passesToSuccessor, Replacements } from './replacements.ts';
 import { isEditOfBook } from './spoken/cue-book.ts';
 import { chapterEntriesOf, type CueChapter, fileOf, toCueChapter } from './spoken/cue-chapters.ts';
 import { type RecutFile, recutFilesAmong } from './spoken/cuts.ts';
@@ -65,6 +66,7 @@ const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
 /** Every method accepts any id that was ever handed out. An unknown id stands alone. */
 export class Recordings {
+  readonly replacements: Replacements;
   readonly #table: SongTable;
   readonly #version: () => number;
   #remembered = { version: 0, linksVersion: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
@@ -76,6 +78,13 @@ export class Recordings {
   constructor(table: SongTable, version: () => number) {
     this.#table = table;
     this.#version = version;
+    this.replacements = new Replacements(table, {
+      twinsOf: (song) => {
+        const twins = this.twinsOf(song);
+        return twins.length > 0 && this.lookAlikesOf(song).length > 0 ? [] : twins;
+      },
+      mayOnlyLookAlike,
+    });
   }
 
   /** Changes whenever an answer below may have changed. */
@@ -301,7 +310,21 @@ export class Recordings {
 
     const track = this.#track(song);
     const withTwins = track.flatMap((each) => [each, ...this.twinsOf(each)]);
-    return this.scopeOf(withTwins, this.hasLookAlikes(id) ? track : withTwins);
+    return this.withReplaced(this.scopeOf(withTwins, this.hasLookAlikes(id) ? track : withTwins), track);
+  }
+
+  /** Widens a scope to the edits that these entries inherit from those that they have replaced. */
+  withReplaced(own: CorrectionScope, songs: readonly LibrarySong[]): CorrectionScope {
+    const replaced = songs.flatMap((song) => this.replacements.before(song));
+    if (replaced.length === 0) return own;
+
+    const inherited = this.scopeOf(replaced);
+    const isIn = ({ ids, includes }: CorrectionScope, id: SongId, origin: CorrectionOrigin): boolean =>
+      ids.includes(id) && includes(id, origin);
+    return {
+      ids: distinct([...own.ids, ...inherited.ids]),
+      includes: (id, origin) => isIn(own, id, origin) || (passesToSuccessor(origin) && isIn(inherited, id, origin)),
+    };
   }
 
   /** @param withStableIds those of the songs whose corrections also count if they are stored under a stable id */
@@ -319,7 +342,17 @@ export class Recordings {
   /** The id of the track that a stored correction applies to, or of its deleted file if no encoding is left. */
   correctedTrack(id: SongId, origin: CorrectionOrigin): SongId {
     const song = this.#correctedEntry(id, origin);
-    return song ? this.#table.leaderOf(this.#reachedBy(song, origin)).id : id;
+    if (!song) return id;
+
+    const edited = this.#reachedBy(song, origin);
+    const track = this.#table.leaderOf(edited);
+    if (track.exists || !passesToSuccessor(origin)) return track.id;
+
+    const [replacement] = this.replacements
+      .after(edited)
+      .filter(({ exists }) => exists)
+      .sort(bestFirst);
+    return replacement ? this.#table.leaderOf(replacement).id : track.id;
   }
 
   /** Most edits of a chapter apply to its whole book. */

@@ -4,10 +4,14 @@
 //
 // Another release or `--tag-encoding` may read the same bytes differently, which is no change. The file's id shows that.
 // Corrections of releases up to 0.9 lack it, and any retagging changes it, so a file also lists its other readings.
+//
+// An encoding that arrived after the correction has no fingerprint, so its tag is compared with those of all the others.
+// Two rips often differ in capitals or punctuation, so a correction also records each tag without those.
 import { contentId } from '../../lib/ids.ts';
 import { TAG_VALUES_MAX } from '../../lib/limits.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { Reading } from '../../lib/music/extended-tags.ts';
+import { plainName } from '../../lib/music/names.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { ADDED_GENRES } from '../../lib/playback/resumable.ts';
 
@@ -17,6 +21,9 @@ type Tag = (typeof TAGS)[number];
 const DIGITS = 8;
 /** This many fit into a register. A correction of a song with more different files never lapses. */
 const FINGERPRINTS_MAX = 64;
+
+/** Takes the place of the encoding in the fingerprint of a plain tag. Releases up to 0.10 wrote none, and ignore them. */
+const ANY_ENCODING = '*'.repeat(DIGITS);
 
 const tagOf = (field: string): Tag | undefined =>
   field === 'inferredArtist' ? 'albumArtist' : TAGS.find((tag) => tag === field);
@@ -30,6 +37,13 @@ function textOf(file: FileDescription, tag: Tag): string {
 
 const hashOf = (file: FileDescription, tag: Tag): string => contentId('tag', textOf(file, tag)).slice(0, DIGITS);
 const fingerprintOf = (file: FileDescription, tag: Tag): string => encodingOf(file) + hashOf(file, tag);
+
+function fingerprintOfPlainTag(file: FileDescription, tag: Tag): string {
+  const text = textOf(file, tag) || (tag === 'disc' ? '1' : '');
+  const values = tag === 'genre' ? text.split(',') : [text];
+  const plain = values.map((value) => plainName(value)).sort();
+  return ANY_ENCODING + contentId('plain tag', plain.join()).slice(0, DIGITS);
+}
 
 const fingerprintOfBytes = (file: FileDescription): string => encodingOf(file) + file.file.slice(0, DIGITS);
 
@@ -85,11 +99,17 @@ export function fingerprintsOf(field: string, files: readonly FileDescription[])
   if (!tag || files.length === 0) return undefined;
   const tags = [...new Set(files.map((file) => fingerprintOf(file, tag)))];
   const bytes = new Set(hasSheet(files) ? [] : files.map(fingerprintOfBytes));
-  return areFingerprints(tags) ? [...tags, ...bytes].slice(0, FINGERPRINTS_MAX) : undefined;
+  const plain = new Set(files.map((file) => fingerprintOfPlainTag(file, tag)));
+  return areFingerprints(tags) ? [...tags, ...bytes, ...plain].slice(0, FINGERPRINTS_MAX) : undefined;
 }
 
+export const coversEncoding = (replaced: readonly string[], audio: string): boolean =>
+  replaced.some((one) => one.startsWith(audio.slice(0, DIGITS)));
+
+export const hasPlainTags = (replaced: readonly string[]): boolean => coversEncoding(replaced, ANY_ENCODING);
+
 /** Whether the files of one entry have a new tag, and none has the old one. So a correction outlasts wiped tags, and the
- *  arrival of a duplicate or of another encoding. */
+ *  arrival of a duplicate. */
 export function hasLapsed(
   field: string,
   replaced: readonly string[] | undefined,
@@ -97,9 +117,7 @@ export function hasLapsed(
 ): boolean {
   const tag = tagOf(field);
   if (!replaced || !tag) return false;
-  const tagged = files.filter(
-    (file) => textOf(file, tag) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
-  );
+  const tagged = files.filter((file) => textOf(file, tag) !== '');
   if (tagged.length === 0) return false;
 
   const readings = field === 'genre' ? [...tagged, ...tagged.map(withFormerGenres)].flatMap(withAnyAddedGenre) : tagged;
@@ -111,5 +129,10 @@ export function hasLapsed(
     ...otherReadings,
     ...(hasSheet(files) ? [] : tagged.map(fingerprintOfBytes)),
   ];
-  return !current.some((fingerprint) => replaced.includes(fingerprint));
+  if (tagged.some(({ song }) => coversEncoding(replaced, song)))
+    return !current.some((fingerprint) => replaced.includes(fingerprint));
+
+  const hashes = new Set(replaced.map((fingerprint) => fingerprint.slice(DIGITS)));
+  const plain = readings.map((file) => fingerprintOfPlainTag(file, tag));
+  return ![...current, ...plain].some((fingerprint) => hashes.has(fingerprint.slice(DIGITS)));
 }

@@ -26,6 +26,7 @@ export type SongRelations = Pick<
   | 'correctionTarget'
   | 'correctionTargets'
   | 'hasLookAlikes'
+  | 'twinsOf'
   | 'correctionScope'
   | 'correctedTrack'
 >;
@@ -58,6 +59,7 @@ export const UNRELATED: SongRelations = {
   correctionTarget: (id) => ({ id }),
   correctionTargets: (id) => [{ id }],
   hasLookAlikes: () => false,
+  twinsOf: () => [],
   correctionScope: everythingUnder,
   correctedTrack: (id) => id,
 };

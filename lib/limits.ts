@@ -367,6 +367,8 @@ export const IMPORT_ZIP_RATIO_MAX = 200;
 
 /** Songs named by one request: 35 bytes each of HTTP_BODY_BYTES_MAX. */
 export const HTTP_SONGS_MAX = 400;
+/** Songs that are split off an album. A split can't take several requests, and a podcast may have thousands. */
+export const SPLIT_SONGS_MAX = 5_000;
 /** Songs of one answer to a search: a few milliseconds to write as JSON, which delay no beat. */
 export const HTTP_PAGE_SONGS_MAX = 1_000;
 /** Songs, artists or albums in one list of a listening history. One response holds up to three such lists. */

@@ -1,5 +1,5 @@
 // Corrected tags and covers.
-import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX, TAG_CHARACTERS_MAX } from '../limits.ts';
+import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX, SPLIT_SONGS_MAX, TAG_CHARACTERS_MAX } from '../limits.ts';
 import { acknowledged, count, id, paging, profile, songId, songIds, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, object, type Schema, string } from './schema.ts';
@@ -35,16 +35,28 @@ export const correctionRoutes = {
     summary: 'List the parts that a song or album could be split into',
     audience: 'listener',
     params: VersionParamsSchema,
-    response: object({
-      parts: array(object({ songId: id, song, songs: count }), { description: 'Each with its first song' }),
-      isEdited: { ...flag, description: 'Whether someone has split it off or merged it' },
-    }),
+    response: object(
+      {
+        parts: array(object({ songId: id, song, songs: count }), { description: 'Each with its first song' }),
+        isEdited: { ...flag, description: 'Whether someone has split or merged it' },
+      },
+      {
+        songs: array(object({ songId: id, song }), { description: "An album's songs that can be chosen for a split" }),
+      },
+    ),
   },
   'POST /api/versions/:id/split': {
     summary: 'List one part of a song or album as a version of its own, for everyone',
     audience: 'member',
     params: VersionParamsSchema,
-    body: input({ profile, part: songId, name: { ...tag, description: 'Name of the version, such as "Mono"' } }),
+    body: input(
+      { profile, name: { ...tag, description: 'Name of the version, such as "Mono"' } },
+      {
+        part: songId,
+        songs: { ...some, maxItems: SPLIT_SONGS_MAX, description: 'Songs of an album to split off, instead of a part' },
+      },
+    ),
+    bodyBytesMax: 64 * SPLIT_SONGS_MAX,
     response: WrittenSchema,
   },
   'POST /api/versions/:id/merge': {
@@ -66,6 +78,12 @@ export const correctionRoutes = {
     audience: 'listener',
     query: input({}, paging),
     response: CorrectionsSchema,
+  },
+  'GET /api/corrections/:id/spoken-genre': {
+    summary: 'Get the genre that last made a song an audiobook or a podcast, in an edit or in its files',
+    audience: 'listener',
+    params: input({ id: songId }),
+    response: object({}, { genre: { ...text, description: 'Missing if it has always been music' } }),
   },
   'POST /api/corrections': {
     summary: 'Edit the tags or cover of songs for everyone. The files are not modified.',

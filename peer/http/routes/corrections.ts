@@ -1,6 +1,7 @@
 // Routes for corrections, the tags and covers that people edit for the whole house, and for splitting and merging the
 // versions of a song or album.
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, withSongs, written } from '../shared.ts';
@@ -8,14 +9,25 @@ import type { WrittenJson } from '../../../lib/api/fields.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Core } from '../../core/core.ts';
-import { correctionsOf, type Grouped, groupOf, isEdited, merged, partsOf, split } from '../../library/versions.ts';
+import {
+  choicesOf,
+  correctionsOf,
+  type Grouped,
+  groupOf,
+  isEdited,
+  merged,
+  partsOf,
+  split,
+  splitSongs,
+  undone,
+} from '../../library/versions.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 
 /** Side lengths to try for a chosen cover. The first is enough for a screen. A smaller one follows if the picture still
  *  takes too many bytes, since every machine keeps it. */
 const COVER_PIXELS = [1_000, 700, 500];
 
-/** Saves the split or merge that `plan` describes. A plan that is just `groupOf` undoes an earlier one. */
+/** Saves the split or merge that `plan` describes. */
 async function regroup(core: Core, who: NamedProfile, plan: (library: Library) => Grouped): Promise<WrittenJson> {
   const group = plan(await (await core.session()).catalog.library());
   const values = correctionsOf(group);
@@ -24,21 +36,33 @@ async function regroup(core: Core, who: NamedProfile, plan: (library: Library) =
 
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'GET /api/versions/:id': async ({ params, core }) => {
-    const whole = groupOf(await (await core.session()).catalog.library(), params.id);
+    const library = await (await core.session()).catalog.library();
+    const whole = groupOf(library, params.id);
     const parts = partsOf(whole).map((songs) => ({ songId: songs[0].id, songs: songs.length }));
-    return { isEdited: isEdited(whole), parts: await withSongs(core, parts) };
+    const choices = choicesOf(library, whole).map(([best]) => ({ songId: best.id }));
+    return {
+      isEdited: isEdited(library, whole),
+      parts: await withSongs(core, parts),
+      songs: await withSongs(core, choices),
+    };
   },
 
   'POST /api/versions/:id/split': ({ params, body, who, core }) => {
     const name = typedName(body.name, { what: 'the name of a version', charactersMax: VERSION_CHARACTERS_MAX });
-    return regroup(core, who, (library) => split(groupOf(library, params.id), { part: body.part, name }));
+    const { part, songs } = body;
+    return regroup(core, who, (library) => {
+      const whole = groupOf(library, params.id);
+      if (part && !songs) return split(whole, { part, name });
+      if (songs && !part) return splitSongs(library, whole, { songs, name });
+      throw new PeerError('BAD_USAGE', 'specify either a part or songs to split off');
+    });
   },
 
   'POST /api/versions/:id/merge': ({ params: { id }, body: { other }, who, core }) =>
     regroup(core, who, (library) => merged(library, { id, other })),
 
   'POST /api/versions/:id/undo': ({ params, who, core }) =>
-    regroup(core, who, (library) => groupOf(library, params.id)),
+    regroup(core, who, (library) => undone(library, groupOf(library, params.id))),
 
   'GET /api/corrections': async ({ query, core }) => {
     const all = await songData(core, async ({ corrections }) => [...(await corrections.inEffect())]);
@@ -48,6 +72,11 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
       fields: [...fields].map(([field, { value, by, at }]) => ({ field, value, by: nameOf(by), correctedAtMs: at })),
     }));
     return { total: all.length, corrections: await withSongs(core, page) };
+  },
+
+  'GET /api/corrections/:id/spoken-genre': async ({ params, core }) => {
+    const genre = await songData(core, ({ corrections }) => corrections.spokenGenreOf(params.id));
+    return genre === undefined ? {} : { genre };
   },
 
   'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core }) => {

@@ -37,3 +37,25 @@ appTest('a corrected album artist reaches its songs, keeps a guest, and can be u
   await page.getByRole('button', { name: 'Undo' }).last().click();
   t.same(...(await eventually(artists, ['Bo Tamm', 'Ida Wrem', 'Ida Wrem feat. Kit Arden'])));
 });
+
+appTest('a podcast that is unticked, saved and ticked again is a podcast', async (t, watch) => {
+  const where = await home(t);
+  for (const track of [1, 2]) {
+    const tags = { title: `Episode ${track}`, track, artist: 'Host', album: 'Tide Talk', genre: 'Podcast' };
+    await writeFile(join(where.music, `${track}.m4a`), m4a({ frequency: 300 + track, tags }));
+  }
+  const peer = await settledPeer(t, where);
+  const genres = async (): Promise<string[]> => (await songsOf(peer)).map(({ genre }) => genre.join());
+  await eventually(genres, ['Podcast', 'Podcast']);
+  const [first] = await songsOf(peer);
+  const page = await watch.visit(`${peer.httpUrl}/albums/${first?.albumId}`, { name: 'Anna' });
+
+  for (const genre of ['', 'Podcast']) {
+    await page.reload();
+    await page.getByRole('button', { name: 'More options for Tide Talk', exact: true }).first().click();
+    await page.getByRole('menuitem', { name: 'Edit info' }).click();
+    await page.getByRole('checkbox', { name: 'This is an audiobook or podcast' }).setChecked(genre !== '');
+    await page.getByRole('button', { name: 'Save 2 songs' }).click();
+    t.same(...(await eventually(genres, [genre, genre])));
+  }
+});

@@ -75,3 +75,36 @@ appTest('two rips of an album are told apart without their paths', async (t, wat
   t.equal(new Set(rows).size, 2);
   t.notMatch(rows.join(), /secret|hidden|\.flac/);
 });
+
+appTest(
+  'two albums with equal tags in one folder are split by choosing songs, and the rest has Undo',
+  async (t, watch) => {
+    const files = ['Ash', 'Birch', 'Cedar', 'Dogwood'].map((title, i) => {
+      const tags = { title, artist: 'Ona', album: 'Trees', track: 1 + (i % 2) };
+      return [`trees/${title}.flac`, flac({ frequency: 300 + i, tags })];
+    });
+    const { peer, api } = await withMusic(t, 'attic', Object.fromEntries(files));
+    const page = await watch.visit(`${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, {
+      name: 'Anna',
+      device: PHONE,
+    });
+    const openSheet = async () => {
+      await page.getByRole('button', { name: 'More options for Trees', exact: true }).first().click();
+      await page.getByRole('menuitem', { name: 'Split or merge' }).click();
+    };
+
+    await openSheet();
+    await page.getByText('Choose songs').click();
+    for (const name of ['Cedar', 'Dogwood']) await page.getByRole('checkbox', { name }).check();
+    await page.getByRole('textbox', { name: 'Name of the version' }).fill('Second');
+    await page.getByRole('button', { name: 'Split off selected songs' }).click();
+    await page.locator('.by', { hasText: '2 songs' }).waitFor();
+
+    const rest = (await api.get('albums')).albums.find(({ version }: any) => !version);
+    await page.goto(`${peer.httpUrl}/albums/${rest.id}`);
+    await openSheet();
+    await page.waitForTimeout(1000);
+    await page.getByRole('button', { name: 'Undo split or merge' }).click();
+    await page.locator('.by', { hasText: '4 songs' }).waitFor();
+  },
+);

@@ -244,6 +244,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/renderer-media': ['machine', { body: { song, host: '127.0.0.1', contentTypes: [] } }],
   'GET /play/:key/cover.jpg': ['anybody', { params: { key: '0'.repeat(48) } }],
   'GET /api/corrections': ['guest'],
+  'GET /api/corrections/:id/spoken-genre': ['guest', ofSong],
   'POST /api/corrections': ['member', DRY],
   'POST /api/corrections/undo': ['member', DRY],
   'POST /api/corrections/revert': ['member', DRY],

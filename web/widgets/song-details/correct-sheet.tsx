@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { TrackJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { base64Of, ApiError } from '../../api/client.ts';
 import { errorMessage } from '../../components/error-message.ts';
@@ -126,17 +126,22 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
   const isSaving = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
   const { current: edits } = useRef<Edits>([]);
+  const spoken = useQuery('GET /api/corrections/:id/spoken-genre', first ? { params: { id: first.id } } : null, [
+    'corrections',
+    'catalog',
+  ]).value;
 
   if (first === undefined) return null;
   const ids = idsOf(songs);
 
-  // A song is an audiobook because of its genre, so the checkbox edits that field.
+  // A song is an audiobook because of its genre, so the checkbox edits that field. A former podcast becomes one again.
   const { genre } = typed.value;
   const wasBook = songs.every((song) => song.genre.some(isAudiobookGenre));
   const isBook = genre === undefined ? wasBook : isAudiobookGenre(genre);
   const setBook = (checked: boolean): void => {
     const { genre: _, ...others } = typed.value;
-    typed.value = checked === wasBook ? others : { ...others, genre: checked ? 'Audiobook' : musicGenreOf(songs) };
+    const spokenGenre = isPodcastGenre(spoken.value?.genre ?? '') ? 'Podcast' : 'Audiobook';
+    typed.value = checked === wasBook ? others : { ...others, genre: checked ? spokenGenre : musicGenreOf(songs) };
   };
 
   const sharedChanges = {
@@ -214,7 +219,12 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
           );
         })}
         <label class="line correct-book">
-          <input type="checkbox" checked={isBook} onChange={() => setBook(!isBook)} />
+          <input
+            type="checkbox"
+            checked={isBook}
+            disabled={!spoken.value && !spoken.error}
+            onChange={() => setBook(!isBook)}
+          />
           {words.isBook}
         </label>
         {songs.length > 1 && (

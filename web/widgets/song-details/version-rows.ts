@@ -3,7 +3,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { shownName } from '../../api/computer-names.ts';
-import { readBy, withVersion } from '../../components/names.ts';
+import { readBy, titleOf, withVersion } from '../../components/names.ts';
 import { clock, date, size, timeOfDay } from '../../locales/format.ts';
 import { songDetails, albumPage as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -35,6 +35,17 @@ export function songRow(song: SongJson, computers: readonly ComputerJson[]): Des
       size(song.sizeBytes),
     ],
   };
+}
+
+/** Names a part of an album by its first song, because two parts often have equally many. */
+export const partName = (first: SongJson, songs: number): string =>
+  songs > 1 ? words.titleAndMore(titleOf(first), songs - 1) : titleOf(first);
+
+/** A song among those of its album, which its number and length tell apart. */
+export function choiceRow(song: SongJson, computers: readonly ComputerJson[]): DescribedRow {
+  const { disc, track, durationMs } = song;
+  const details = [disc > 1 && words.disc(disc), track > 0 && words.trackNumber(track), clock(durationMs / 1000)];
+  return { ...songRow(song, computers), name: titleOf(song), detail: details.filter(Boolean).join(' · ') };
 }
 
 export const albumRow = (album: AlbumJson, computers: readonly ComputerJson[]): DescribedRow => ({

@@ -11,10 +11,11 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { albumPage as words } from '../../locales/later-texts.ts';
-import { common, songMenu } from '../../locales/texts.ts';
+import { songMenu } from '../../locales/texts.ts';
 import { playSongs } from '../../state/player/player.ts';
+import { ChooseSongs } from './choose-songs.tsx';
 import { type DescribedRow, distinctDetails } from './distinct-rows.ts';
-import { albumRow, songRow } from './version-rows.ts';
+import { albumRow, choiceRow, partName, songRow } from './version-rows.ts';
 import './versions-sheet.css';
 import { ScanNotice } from '../scans/scan-notice.tsx';
 
@@ -47,13 +48,16 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
   const params = { id };
   const body = { profile: profile.value };
   const isAlbum = id.startsWith('al-');
-  const { parts = [], isEdited } = useQuery('GET /api/versions/:id', { params }).value.value ?? {};
+  const { parts = [], songs: choices = [], isEdited } = useQuery('GET /api/versions/:id', { params }).value.value ?? {};
   const found = useQuery('GET /api/search', q.trim() ? { query: { q, limit: RESULTS, groups: isAlbum } } : null).value
     .value;
   const { value: computers = [] } = useQuery('GET /api/computers', {}, ['members']).value;
 
   const partRows = parts.flatMap(({ songId: part, song, songs }) =>
-    song ? { ...songRow(song, computers), ...(isAlbum && { name: common.songs(songs) }), part, song } : [],
+    song ? { ...songRow(song, computers), ...(isAlbum && { name: partName(song, songs) }), part, song } : [],
+  );
+  const choiceRows = toldApart(
+    choices.flatMap(({ songId, song }) => (song ? { ...choiceRow(song, computers), id: songId } : [])),
   );
   const candidates = isAlbum
     ? found?.albums?.map((album) => ({ ...albumRow(album, computers), id: album.id }))
@@ -83,7 +87,7 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
           {words.undoGrouping}
         </Button>
       )}
-      {parts.length > 1 && (
+      {(parts.length > 1 || choiceRows.length > 1) && (
         <section class="versions">
           <h3>{words.splitOff}</h3>
           <label class="field">
@@ -96,7 +100,7 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
               onInput={({ currentTarget }) => setName(currentTarget.value)}
             />
           </label>
-          {toldApart(partRows).map(({ part, song, ...row }) => (
+          {toldApart(parts.length > 1 ? partRows : []).map(({ part, song, ...row }) => (
             <div key={part} class="line">
               <IconButton icon="play" label={songMenu.playNow(song.title)} onClick={() => playSongs([song])} />
               <Names name={row.name} detail={row.detail} />
@@ -108,6 +112,15 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
               </Button>
             </div>
           ))}
+          {choiceRows.length > 1 && (
+            <ChooseSongs
+              rows={choiceRows.map((row) => ({ id: row.id, names: <Names name={row.name} detail={row.detail} /> }))}
+              isNamed={name.trim() !== ''}
+              onSplit={(songs) =>
+                saving(() => api('POST /api/versions/:id/split', { params, body: { ...body, songs, name } }))()
+              }
+            />
+          )}
         </section>
       )}
       <section class="versions">

@@ -47,13 +47,14 @@ t.test('a new edit lapses when its tag changes, also after a restore, and an exi
   t.same(...(await eventually(async () => (await shown())[0], 'A again, Nora')));
 });
 
-t.test('an edit outlasts wiped tags, a duplicate and another encoding', async (t) => {
+t.test('an edit outlasts wiped tags, a duplicate and another encoding with the old tag', async (t) => {
   const file = describeFile({ title: 'Old' });
   const retagged = describeFile({ song: file.song, title: 'New' });
   const wiped = { ...retagged, details: { ...file.details, guessed: ['title' as const] } };
-  const cases = [[retagged], [wiped], [retagged, file], [{ ...retagged, song: 'f'.repeat(32) as SongId }]];
+  const song = 'f'.repeat(32) as SongId;
+  const cases = [[retagged], [wiped], [retagged, file], [{ ...file, song }], [{ ...retagged, song }]];
   const lapsed = cases.map((files) => hasLapsed('title', fingerprintsOf('title', [file]), files));
-  t.strictSame(lapsed, [true, false, false, false]);
+  t.strictSame(lapsed, [true, false, false, false, true]);
 });
 
 t.test('the fingerprints that an older release copies into its own edit are ignored', async (t) => {

@@ -237,9 +237,11 @@ t.test("a like follows an edit that another computer's later edit replaced unsee
 });
 
 t.test('the fields that 0.9 would refuse in a backup have lines of their own', async (t) => {
-  const { all, edit, people } = house(t, album(['Ida', 'Ida']));
+  const { all, edit, people, library } = house(t, album(['Ida', 'Ida']));
   await edit(all, { albumArtist: 'Eda', disc: 2 });
-  const lines = [...(correctionBackup.export({ people } as never) as Iterable<{ type: string; field?: string }>)];
+  const lines = [
+    ...(correctionBackup.export({ people, library } as never) as Iterable<{ type: string; field?: string }>),
+  ];
   t.strictSame(
     new Set(lines.map(({ type, field = '' }) => `${type} ${field}`.trim())),
     new Set(['albumEdit albumArtist', 'edit artist', 'albumEdit disc', 'formerId']),

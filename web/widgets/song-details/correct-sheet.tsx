@@ -126,6 +126,7 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
   const isSaving = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
   const { current: edits } = useRef<Edits>([]);
+
   const spoken = useQuery('GET /api/corrections/:id/spoken-genre', first ? { params: { id: first.id } } : null, [
     'corrections',
     'catalog',

@@ -4,11 +4,12 @@ import { computed, signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { marksById } from '../../../lib/playback/known-progress.ts';
-import { isFinished, type Marks, openBookmark } from '../../../lib/playback/marks.ts';
+import { isFinished, type Marks, openBookmark, stampOf } from '../../../lib/playback/marks.ts';
 import { bookKeyOf, type Progress } from '../../../lib/playback/progress.ts';
 import { START_MS } from '../../../lib/playback/resumable.ts';
 import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
+import { downloaded } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { device } from '../../api/this-device.ts';
@@ -81,9 +82,15 @@ export function noteTrips({ changed }: Progress, songs: readonly SongJson[]): vo
 const isPlayingBook = (queue: QueueJson, { book }: Trip): boolean =>
   isMine(queue) && queue.playing && queue.song !== null && bookOf(queue.song) === book;
 
-function hasPlaceOf({ isOver, positionMs }: Trip, marks: Marks = {}): boolean {
-  if (isOver) return isFinished(marks);
-  return Math.abs((openBookmark(marks)?.positionMs ?? 0) - positionMs) < START_MS;
+/** Whether the house continues the book where the trip has ended. */
+function hasPlaceOf({ book, song, isOver, positionMs }: Trip, marks: ReadonlyMap<string, Marks>): boolean {
+  const own = marks.get(song) ?? {};
+  if (isOver) return isFinished(own);
+
+  const bookmark = openBookmark(own);
+  if (!bookmark || Math.abs(bookmark.positionMs - positionMs) >= START_MS) return false;
+  const isLater = (file: SongJson): boolean => stampOf(marks.get(file.id) ?? {}) > bookmark.at && bookOf(file) === book;
+  return ![...downloaded.peek().songs.values()].some(isLater);
 }
 
 /** Call this once the house has received all places. */
@@ -105,7 +112,7 @@ export async function settleTrips(): Promise<void> {
     const isPlayingElsewhere = queues.some(
       (one) => isPlayingBook(one, trip) && one.devices.some((id) => id !== device),
     );
-    const isKept = trip.book === heard || (hasPlaceOf(trip, marks.get(trip.song)) && !isPlayingElsewhere);
+    const isKept = trip.book === heard || (hasPlaceOf(trip, marks) && !isPlayingElsewhere);
     replace(trip.book, isKept ? undefined : { ...trip, isOffered: true });
   }
 }

@@ -17,6 +17,7 @@ const all = [
   'sweep',
   'music-apps',
   'restart',
+  'marks',
   'idle',
   'idle-abroad',
   'paces/paces',

@@ -35,6 +35,8 @@ const HISTORY_MS = 8 * 365 * 24 * 60 * 60_000;
 export interface HeavyHouse {
   readonly music: string;
   readonly data: string;
+  /** The command line that runs it. Default: this build's. */
+  readonly program?: string;
 }
 
 /** @returns how many of the songs are music */
@@ -127,11 +129,11 @@ async function allSongs(http: string): Promise<Song[]> {
 
 /** Starts a peer, and waits until it has looked at its files and done the work that follows. */
 export async function withHeavyPeer<T>(
-  { music, data }: HeavyHouse,
+  { music, data, program }: HeavyHouse,
   work: (peer: Started) => Promise<T>,
   env: NodeJS.ProcessEnv = {},
 ): Promise<T> {
-  const peer = await startProgram([music, '--data', data, '--network', NETWORK, '--group', GROUP], env);
+  const peer = await startProgram([music, '--data', data, '--network', NETWORK, '--group', GROUP], env, [], program);
   try {
     await peer.event('scanned');
     await untilQuiet(peer.child);

@@ -1,0 +1,98 @@
+// Compares the CPU time of a restart, of Home and of a like with release 0.10, in a heavy listener's house in which each
+// program has liked the same albums and artists.
+//   node bench/marks.ts [files] [rounds]
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { Listener } from '../test/fixtures/clients/listener.ts';
+import { releasedProgram, TENTH } from '../test/fixtures/released.ts';
+import { quantile } from './figures.ts';
+import { printHeader, printResult, time } from './rows.ts';
+import { costOf, untilQuiet } from './scale/cost.ts';
+import { cpuMs } from './scale/usage.ts';
+import { type HeavyHouse, heavyHouse, withHeavyPeer } from './sweep/heavy-house.ts';
+import { openHomePage } from './years/peers.ts';
+
+/** Shares of the number of files. */
+const LIKED = { albums: 0.04, artists: 0.01 };
+const PAGE = 200;
+const RATIO_MAX = 1.05;
+const MEASUREMENTS = ['a restart', 'Home', 'a like', 'writing a like'] as const;
+
+type Costs = Record<(typeof MEASUREMENTS)[number], number>;
+
+/** Tests run a release file by file, but its users start a bundle, which is quicker. */
+function bundleOfTenth(folder: string): string {
+  const release = join(releasedProgram(TENTH), '../../..');
+  cpSync(release, folder, { recursive: true, filter: (path) => relative(release, path) !== 'node_modules' });
+  symlinkSync(join(release, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  execFileSync(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
+  return join(folder, 'build/program/spotify-peer.js');
+}
+
+async function idsOf(api: Listener, what: keyof typeof LIKED, offset: number, limit: number): Promise<string[]> {
+  const page = await api.get(`${what}?offset=${offset}&limit=${limit}`);
+  return page[what].map(({ id }: { readonly id: string }) => id);
+}
+
+async function likeMany(house: HeavyHouse, files: number): Promise<void> {
+  await withHeavyPeer(house, async ({ http, child }) => {
+    const api = new Listener(http, house);
+    for (const what of ['albums', 'artists'] as const) {
+      const count = Math.ceil(LIKED[what] * files);
+      for (let offset = 0; offset < count; offset += PAGE)
+        await api.act('stars', {
+          [what]: await idsOf(api, what, offset, Math.min(PAGE, count - offset)),
+          starred: true,
+        });
+
+      const { length } = (await api.get('stars/ids?profile=Anna'))[what];
+      if (length !== count) throw new Error(`${length} ${what} are liked instead of ${count}`);
+    }
+    await untilQuiet(child);
+  });
+}
+
+const measure = (house: HeavyHouse, files: number): Promise<Costs> =>
+  withHeavyPeer(house, async ({ http, child }) => {
+    const restartMs = cpuMs(child);
+    const homeMs = await costOf(child, () => openHomePage(http));
+
+    // The web app loads the likes again after each change, which is when a new mark is resolved.
+    const api = new Listener(http, house);
+    const albums = await idsOf(api, 'albums', Math.ceil(LIKED.albums * files), 1);
+    const likeMs = await costOf(child, async (index) => {
+      await api.act('stars', { albums, starred: index % 2 === 0 });
+      await api.get('stars/ids?profile=Anna');
+    });
+    const writeMs = await costOf(child, (index) => api.act('stars', { albums, starred: index % 2 === 0 }));
+    return { 'a restart': restartMs, Home: homeMs, 'a like': likeMs, 'writing a like': writeMs };
+  });
+
+const files = Number(process.argv[2] ?? 100_000);
+const rounds = Number(process.argv[3] ?? 5);
+const scratch = mkdtempSync(join(tmpdir(), 'bench-marks-'));
+try {
+  const current = { house: await heavyHouse(files, scratch), costs: [] as Costs[] };
+  const program = bundleOfTenth(join(scratch, 'release'));
+  const released = { house: { ...(await heavyHouse(files, scratch)), program }, costs: [] as Costs[] };
+  for (const { house } of [current, released]) await likeMany(house, files);
+
+  // The programs take turns, so that other load affects both alike.
+  for (let round = 0; round < rounds; round++)
+    for (const { house, costs } of round % 2 === 0 ? [current, released] : [released, current])
+      costs.push(await measure(house, files));
+
+  printHeader();
+  for (const name of MEASUREMENTS) {
+    const [ours = [], theirs = []] = [current, released].map(({ costs }) => costs.map((one) => one[name]));
+    const ratio = quantile(ours, 0.5) / quantile(theirs, 0.5);
+    const shown = (all: number[]): string =>
+      `${time(quantile(all, 0.5))} (${time(Math.min(...all))} to ${time(Math.max(...all))})`;
+    printResult(`${name}: CPU time`, `${shown(ours)}, ${ratio.toFixed(2)}×`, `0.10: ${shown(theirs)}`);
+    if (ratio > RATIO_MAX) process.exitCode = 1;
+  }
+} finally {
+  rmSync(scratch, { recursive: true, force: true });
+}

@@ -9,6 +9,7 @@ import type { Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
 import type { Action, Scene } from './scene.ts';
 import { inVirtualTime, Time } from './time.ts';
+import { TRIP } from './trip.ts';
 
 const ACTIONS_PER_STORY = 20;
 /** Long enough for a page to notice a failure, and to find another computer. */
@@ -28,7 +29,11 @@ function someAction(scene: Scene): Action | undefined {
   return possible.find(({ weight }) => (left -= weight) < 0);
 }
 
-async function live(house: House, random: Random): Promise<void> {
+async function live(
+  house: House,
+  random: Random,
+  { beginsWithTrip }: { readonly beginsWithTrip: boolean },
+): Promise<void> {
   const { time, computers, browsers } = house;
   const marks: Scene['marks'] = new Map();
   const someScene = (): Scene => {
@@ -50,7 +55,8 @@ async function live(house: House, random: Random): Promise<void> {
     if (house.fault) return;
 
     const scene = someScene();
-    await someAction(scene)?.run(scene);
+    const action = step === 0 && beginsWithTrip && TRIP.isPossible(scene) ? TRIP : someAction(scene);
+    await action?.run(scene);
     await time.pass(SETTLE_MS + 1_000 * integerBetween(random, 0, random() < 0.25 ? 100 : 15));
   }
 }
@@ -77,7 +83,8 @@ export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false 
   return inVirtualTime(time, chance(seed, 'product'), async () => {
     const house = new House({ seed, time, loadPage, isVerbose });
     try {
-      await live(house, chance(seed, 'story'));
+      // A trip needs a calm house, which is rare later on.
+      await live(house, chance(seed, 'story'), { beginsWithTrip: seed % 3 === 0 });
       if (!house.fault) await reconnect(house);
       return { seed, story: [...house.story], fault: house.fault, checks: house.oracle.checks };
     } finally {

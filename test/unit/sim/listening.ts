@@ -4,7 +4,8 @@ import { effort } from '../../fixtures/effort.ts';
 import { bundlePage } from '../../sim/listening/page.ts';
 import { describeFailure, playStory } from '../../sim/listening/story.ts';
 
-const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 1 + i);
+/** The first few of these have hidden songs and both kinds of trips. */
+const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
 
 t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
   const loadPage = await bundlePage();

@@ -9,6 +9,8 @@ import { trailAfter, trailOf } from './trail.ts';
 
 /** A stamp that is further ahead comes from a wrong clock, and would refuse late places until it is reached. */
 const AHEAD_MS_MAX: Millis = 60 * 60_000;
+/** Clocks that are right differ by less than this. */
+const SKEW_MS_MAX: Millis = 10_000;
 /** Positions that are this close count as the same. */
 const SAME_PLACE_MS: Millis = 1_000;
 
@@ -95,7 +97,7 @@ export class Progress {
     const heardAt = this.now - (lateByMs ?? 0) - Math.max(0, place.positionMs - (countedFromMs ?? place.positionMs));
     const before = this.#spots.get(bookKeyOf(recording)) ?? this.continuationOf(recording);
     const hasMovedSince = countedFromMs !== undefined && !isAt(before, { recording, positionMs: countedFromMs });
-    if (hasMovedSince && this.#stampsOf(recording).greatest >= heardAt) return;
+    if (hasMovedSince && this.#isStampedSince(recording, heardAt)) return;
 
     const marks = this.marksOf(recording.id);
     const positionMs = Math.max(0, Math.round(place.positionMs));
@@ -239,6 +241,12 @@ export class Progress {
   /** A late place counts only if it was heard after the latest stored place or finish in its book. */
   isOutdated({ recording, lateByMs }: Pick<Place, 'lateByMs' | 'recording'>): boolean {
     return lateByMs !== undefined && this.now - lateByMs <= this.latestStampIn(recording);
+  }
+
+  /** Whether a book's latest mark is from this time or later. A stamp in the future doesn't say when it was heard. */
+  #isStampedSince(recording: Recording, at: WallClock): boolean {
+    const { greatest } = this.#stampsOf(recording);
+    return greatest >= at && greatest <= this.now + SKEW_MS_MAX;
   }
 
   /** The greatest stored stamp in a recording's book that doesn't come from a wrong clock. */

@@ -147,7 +147,13 @@ async function resumeIfAwake(): Promise<void> {
 }
 
 // After a failover, someone may reopen the page from the new computer, which may not know the position yet.
-handover.subscribe((isNew) => isNew && !queueSync.isDetached && playsHere.peek() && reportPosition());
+handover.subscribe((isNew) => {
+  if (!isNew || queueSync.isDetached || !playsHere.peek()) return;
+
+  // That computer may lack the queue too, and then can't tell which place an update has left.
+  queuePlaces();
+  reportPosition();
+});
 
 addEventListener('pagehide', () => {
   if (isPlaying.peek()) noteHeard();

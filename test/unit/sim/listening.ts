@@ -1,14 +1,20 @@
 // The quick run of the simulation of listening. `npm run simulate -- listening` plays any range of seeds.
 import t from 'tap';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { effort } from '../../fixtures/effort.ts';
+import { chance } from '../../sim/chance.ts';
+import { House } from '../../sim/listening/house.ts';
+import { listOf, resetLibrary } from '../../sim/listening/music.ts';
 import { bundlePage } from '../../sim/listening/page.ts';
 import { describeFailure, playStory } from '../../sim/listening/story.ts';
+import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
 
+const loadPage = await bundlePage();
+
 t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
-  const loadPage = await bundlePage();
   const outcomes = [];
   for (const seed of SEEDS) outcomes.push(await playStory(seed, loadPage));
 
@@ -18,4 +24,33 @@ t.test('books continue, queues play what they show, and plays count for who star
       outcomes.some(({ checks }) => checks[kind] > 0),
       `the stories have checked ${kind}`,
     );
+});
+
+t.test('an episode that ends during a failover is finished on a computer that never had its queue', async (t) => {
+  resetLibrary();
+  const time = new Time();
+  const episodes = listOf('podcast');
+
+  const finished = await inVirtualTime(time, chance(1, 'product'), async () => {
+    const house = new House({ seed: 1, time, loadPage, isVerbose: false });
+    const phone = house.browsers[0]!;
+    for (const computer of house.computers) house.start(computer);
+    house.open(phone);
+    await time.pass(15_000);
+
+    const first = phone.computer!;
+    const second = house.computers.find((one) => one !== first)!;
+    house.setSplit(true);
+    phone.web.playSongs(episodes);
+    await time.pass(episodes[0]!.durationMs - 500);
+    house.crash(first);
+    await time.pass(15_000);
+
+    const all = await second.people((people) => people.finished.of(profileNamed(phone.person).profile));
+    phone.close({ isCrash: true });
+    house.crash(second);
+    return all.map(({ song }) => song);
+  });
+
+  t.same(finished, [episodes[0]!.id]);
 });

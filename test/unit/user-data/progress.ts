@@ -247,6 +247,20 @@ t.test('a bookmark from a computer whose clock was far ahead blocks no later pla
   t.same((await bookmarks())[0], ['Two', 50_000]);
 });
 
+t.test('a counted place loses against a later one, but not against a stamp from a clock that is ahead', async (t) => {
+  for (const [aheadMs, expected] of [
+    [2_000, 70_000],
+    [10 * MINUTE_MS, 330_000],
+  ] as const) {
+    const { save, bookmarks, clock } = house();
+    const stampedAt = clock.wall;
+    await save([place('One', 70_000)]);
+    clock.wall = stampedAt - aheadMs;
+    await save([{ ...place('One', 330_000), countedFromMs: 300_000 }]);
+    t.same(await bookmarks(), [['One', expected]]);
+  }
+});
+
 t.test('what is finished follows its recording to a better file, and is read again at a start', async (t) => {
   const better = audioNamed('a better file');
   const upgraded = { ...UNRELATED, idOf: () => better, storedIds: () => [better, idOf('One')] };

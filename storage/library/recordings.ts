@@ -15,6 +15,7 @@ import { passesToSuccessor, Replacements } from './replacements.ts';
 import { isEditOfBook } from './spoken/cue-book.ts';
 import { chapterEntriesOf, type CueChapter, fileOf, toCueChapter } from './spoken/cue-chapters.ts';
 import { type RecutFile, recutFilesAmong } from './spoken/cuts.ts';
+import { type FindAlbum, renamedBookKeys } from './spoken/renamed-books.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
 import { areMergedSongs, areOtherVersions, areTaggedAsOtherVersions, versionKeys } from './grouping/versions.ts';
@@ -36,6 +37,13 @@ export interface CorrectionTarget {
 interface BookChapters {
   readonly chapters: readonly CueChapter[];
   readonly storedIds: readonly SongId[];
+}
+
+/** The books that were cut again, in one version of the library. */
+interface Recuts {
+  readonly version: number;
+  readonly renamedKeys: ReadonlyMap<number, number>;
+  readonly byAlbumKey: Map<number, ReadonlyMap<SongId, RecutFile>>;
 }
 
 /** Following the links takes quadratic time, so recordings with this many entries are remembered. */
@@ -69,13 +77,15 @@ export class Recordings {
   readonly replacements: Replacements;
   readonly #table: SongTable;
   readonly #version: () => number;
+  readonly #findAlbum: FindAlbum;
   #remembered = { version: 0, linksVersion: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
   #books = { version: 0, byEntry: new Map<LibrarySong, BookChapters>() };
-  #recuts = { version: 0, byAlbumKey: new Map<number, ReadonlyMap<SongId, RecutFile>>() };
+  #recuts: Recuts | undefined;
   /** A list asks several questions about each of its songs in a row. */
   #lastSole = { id: '', linksVersion: 0 };
 
-  constructor(table: SongTable, version: () => number) {
+  constructor(table: SongTable, version: () => number, findAlbum: FindAlbum) {
+    this.#findAlbum = findAlbum;
     this.#table = table;
     this.#version = version;
     this.replacements = new Replacements(table, {
@@ -155,10 +165,17 @@ export class Recordings {
     const song = this.playable(id) ?? this.#table.find(id);
     if (!song?.is('spoken') || song.is('chapter')) return undefined;
 
-    if (this.#recuts.version !== this.version) this.#recuts = { version: this.version, byAlbumKey: new Map() };
-    const files = this.#recuts.byAlbumKey.getOrInsertComputed(song.cell(COLUMN.albumKey), (albumKey) =>
-      recutFilesAmong(this.#table.having('albumKey', albumKey), (each) => this.idOf(each.id)),
-    );
+    const { version } = this;
+    if (this.#recuts?.version !== version)
+      this.#recuts = { version, renamedKeys: renamedBookKeys(this.#table, this.#findAlbum), byAlbumKey: new Map() };
+
+    const { renamedKeys, byAlbumKey } = this.#recuts;
+    const ownKey = song.cell(COLUMN.albumKey);
+    const files = byAlbumKey.getOrInsertComputed(renamedKeys.get(ownKey) ?? ownKey, (key) => {
+      const keys = [key, ...renamedKeys.keys().filter((former) => renamedKeys.get(former) === key)];
+      const entries = keys.flatMap((each) => this.#table.having('albumKey', each));
+      return recutFilesAmong(entries, (each) => this.idOf(each.id));
+    });
     return files.size > 0 ? files.get(this.idOf(id)) : undefined;
   }
 

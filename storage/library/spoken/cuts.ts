@@ -82,7 +82,7 @@ function toCut(songs: Songs, idOf: (song: LibrarySong) => SongId): Cut {
 }
 
 /** The files of all cuts of the books that were cut again, by the ids of their recordings.
- *  @param entries those with one album artist and album name */
+ *  @param entries those that have or had one album artist and album name */
 export function recutFilesAmong(entries: Songs, idOf: (song: LibrarySong) => SongId): ReadonlyMap<SongId, RecutFile> {
   const found = new Map<SongId, RecutFile>();
   const parts = entries.filter((song) => song.is('spoken') && !song.is('episode'));

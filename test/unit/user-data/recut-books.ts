@@ -6,6 +6,7 @@ import { bookmarkedMsOf, progressOf, recordingOf, saveProgress } from '../../../
 import { bookmarksJson } from '../../../peer/playback/bookmarks-json.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { savedInCurrentCuts } from '../../../peer/user-data/queues/current-cuts.ts';
+import { formerIdsOf } from '../../../storage/library/former-ids/ids-before-retags.ts';
 import { backupOf, restore } from '../../fixtures/backups/backups.ts';
 import { albumFiles, deleted, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
 import { peopleInMemory } from '../../fixtures/parts/people.ts';
@@ -143,6 +144,25 @@ t.test('only files of the same book and length take the place', async (t) => {
   await hear('Second', 70);
   replaceWith(HALVES.slice(0, 1));
   t.equal(continues(), 'not begun', 'a deleted half is no cut of the other');
+});
+
+t.test('the place stays when only one cut is renamed', async (t) => {
+  const renamed = (files: Files): Files =>
+    files.map((before) => {
+      const after = { ...before, tags: { ...before.tags, album: 'Rivers 1' } };
+      return { ...after, details: { ...after.details, ...formerIdsOf({ before, after }) } };
+    });
+
+  for (const [what, first, ...later] of [
+    ['the new file', PARTS, WHOLE, renamed(WHOLE)],
+    ['the former files', renamed(PARTS), WHOLE],
+  ] as const) {
+    const { hear, replaceWith, continues, listed } = house(first);
+    await hear('Slack', 70);
+    for (const files of later) replaceWith(files);
+    t.equal(continues(), 'The Weir 170', what);
+    t.match(await listed(), [['The Weir 170']], what);
+  }
 });
 
 t.test('a queue gets the current files, between its other songs', async (t) => {

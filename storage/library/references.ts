@@ -115,7 +115,13 @@ class LibraryMusic implements Music<Named> {
     if (entry && album) return new LibraryWitness(entry, this.#consult(album));
 
     this.hasMetLooseWitness = true;
-    return entry && new LibraryWitness(entry, this.#albumOfReplacement(entry, id));
+    return entry && new LibraryWitness(entry, this.#albumOfReplacement(entry, id) ?? this.#recutBookOf(entry));
+  }
+
+  /** The book that has taken the place of a deleted part by being cut into other files. */
+  #recutBookOf({ id }: LibrarySong): Album | undefined {
+    const first = this.#library.recordings.recutFileOf(id)?.current.files[0];
+    return first && this.#library.song(first.id)?.listedAlbum;
   }
 
   trackCountOf(subject: Named): number {

@@ -210,6 +210,17 @@ t.test("a book's marks don't spread to its sequel", async (t) => {
   t.notOk(here.isMarked(here.albumOf(book('Flood', 1_000))));
 });
 
+t.test('a book keeps its marks when its parts become one file, which is then renamed', async (t) => {
+  const book = { album: 'Saga', genre: ['Audiobook'] };
+  const parts = albumFiles(['Ebb', 'Slack', 'Flood'], { ...book, durationMs: 100_000 });
+  const whole = albumFiles(['Saga'], { ...book, durationMs: 300_000, codec: 'aac' });
+  const here = house(t, parts);
+  await here.mark(here.albumOf(parts));
+  here.put([...parts.map(deleted), ...whole]);
+  await here.edit(whole, { album: 'Saga 1' });
+  t.ok(here.isMarked(here.albumOf(whole)));
+});
+
 t.test('deleting a hidden deluxe edition leaves the regular one alone', async (t) => {
   const deluxe = albumNamed('Reeds', { album: 'Reeds (Deluxe Edition)', codec: 'flac', folder: 'Deluxe' });
   const here = house(t, [...REEDS, ...deluxe]);

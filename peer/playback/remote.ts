@@ -249,7 +249,8 @@ export class Remote {
 
   /** The queue that an update starts or pauses, if it counts as playing although it has no device, or those that
    *  play its book are offline. Nobody is known to have heard anything since their last report. */
-  async #unheardQueue({ who, device }: Owner, { playing, renewedBy }: QueueUpdate): Promise<Queue | undefined> {
+  async #unheardQueue({ who, device }: Owner, update: QueueUpdate): Promise<Queue | undefined> {
+    const { playing, renewedBy } = update;
     if (playing === undefined) return undefined;
     const all = await this.#options.people(({ queues }) => queues.all());
     const own = all.find((one) => one.profile === who.profile && one.device === device);
@@ -259,7 +260,10 @@ export class Remote {
     const { queue } = own;
     const devices = [...queuesByDevice(all)].flatMap(([id, followed]) => (followed === own ? id : []));
     if (devices.length === 0) return queue;
-    if (!queue.sounding?.isRenewed) return undefined;
+
+    // A book that was started on an offline device has never been renewed, and mustn't move on with the time since.
+    const movesBook = update.devices && hasPlace(recordingOf(queue.songs[queue.index], await this.#options.library()));
+    if (!queue.sounding?.isRenewed && !movesBook) return undefined;
     if (devices.some((id) => id === renewedBy || this.#options.localDevices().includes(id))) return undefined;
     const online = onlineDevices(await this.#options.activities());
     return online.some(({ id }) => devices.includes(id)) ? undefined : queue;

@@ -107,6 +107,16 @@ t.test('the time since its last report is not counted for a device that is offli
   }
 });
 
+t.test('a book that was started on an offline device moves to another one at its place', async (t) => {
+  const { play, change, pass, placeIn, queueOn, report, open } = listening(t);
+  await report('One', MINUTE_MS);
+  open.delete(KITCHEN);
+  await change(PHONE, { songs: BOOK, playing: true, devices: [KITCHEN] });
+  pass(40_000);
+  await play(PHONE, {});
+  t.same([await placeIn('One'), await queueOn(PHONE)], ['One 60', 'One 60']);
+});
+
 t.test('nothing counts as heard when other music replaces a start that no device has confirmed', async (t) => {
   for (const update of [{ songs: [idOf('Song')] }, { index: 1 }]) {
     const { change, pass, placeIn } = listening(t);

@@ -4,18 +4,41 @@ import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { idToBytes, isId, type PayloadId, type SongId } from '../lib/ids.ts';
 import { PINNED_COLLECTIONS_MAX, PINS_MAX } from '../lib/limits.ts';
+import type { Witnesses } from '../lib/music/references.ts';
+import { defineOpenValue } from '../lib/records/values.ts';
+import { witnessesField } from '../lib/records/witnesses.ts';
 import { type Database, type Section, section, written } from './database.ts';
 import { type Collection, COLLECTION_KINDS } from '../lib/api/copies.ts';
 
 const ROW_BYTES_MAX = 64;
 const check = checker('BAD_FILE');
 
+/** Up to release 0.10, this was an empty list. */
+export const COLLECTION_PIN = defineOpenValue({}, { later: { witnesses: witnessesField } });
+
+export interface CollectionPin extends Collection {
+  /** Some songs of an album, by which it is found after its id has changed. */
+  readonly witnesses?: Witnesses | undefined;
+}
+
+/** An album's id may have passed to it from another pinned album, so its row may end in a number: `album/al-…/2`. */
+function collectionPinOf(kind: Collection['kind'], name: string, value: Uint8Array): CollectionPin {
+  if (kind !== 'album') return { kind, id: name };
+  const [id = ''] = name.split('/');
+  try {
+    return { kind, id, witnesses: COLLECTION_PIN.readLater(COLLECTION_PIN.decode(value), 'witnesses') };
+  } catch {
+    // A damaged row still names its album.
+    return { kind, id };
+  }
+}
+
 export class PinStore {
   readonly #database: Database;
   readonly #rows: Section;
   readonly #network: string;
   readonly #pins: Map<SongId, PayloadId>;
-  readonly #collections = new Map<string, Collection>();
+  readonly #collections = new Map<string, CollectionPin>();
 
   private constructor(database: Database, rows: Section, network: string, pins: Map<SongId, PayloadId>) {
     this.#database = database;
@@ -43,7 +66,7 @@ export class PinStore {
       const song = row.slice(network.length + 1);
       const kind = COLLECTION_KINDS.find((each) => song.startsWith(`${each}/`));
       if (kind) {
-        store.#collections.set(song, { kind, id: song.slice(kind.length + 1) });
+        store.#collections.set(song, collectionPinOf(kind, song.slice(kind.length + 1), value));
         continue;
       }
       try {
@@ -74,19 +97,27 @@ export class PinStore {
     this.#pins.delete(song);
   }
 
-  get collections(): readonly Collection[] {
+  get collections(): readonly CollectionPin[] {
     return [...this.#collections.values()];
   }
 
   /** @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
-  async setCollection({ kind, id }: Collection, isPinned: boolean): Promise<void> {
-    const name = `${kind}/${id}`;
-    const [row, sublevel, batch] = [this.#row(name), this.#rows, this.#database.batch()];
-    if (isPinned) batch.put(row, encode([]), { sublevel });
-    else batch.del(row, { sublevel });
-    await written(this.#database, () => batch.write({ sync: true }));
-    if (isPinned) this.#collections.set(name, { kind, id });
-    else this.#collections.delete(name);
+  async pinCollection(pin: CollectionPin): Promise<void> {
+    const { kind, id, witnesses } = pin;
+    let name = `${kind}/${id}`;
+    for (let number = 2; kind === 'album' && this.#collections.has(name); number++) name = `${kind}/${id}/${number}`;
+
+    const row = COLLECTION_PIN.encode(COLLECTION_PIN.withLater({ rest: [] }, { witnesses }));
+    await written(this.#database, () => this.#database.batch().put(this.#row(name), row, { sublevel: this.#rows }).write({ sync: true }));
+    this.#collections.set(name, pin);
+  }
+
+  /** @param pin one of `collections` @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
+  async unpinCollection(pin: CollectionPin): Promise<void> {
+    const [name] = [...this.#collections].find(([, stored]) => stored === pin) ?? [];
+    if (name === undefined) return;
+    await written(this.#database, () => this.#database.batch().del(this.#row(name), { sublevel: this.#rows }).write({ sync: true }));
+    this.#collections.delete(name);
   }
 
   #row(song: string): string {

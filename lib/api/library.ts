@@ -1,6 +1,6 @@
 // Albums, artists and genres.
-import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { albumId, artistId, count, genreId, id, libraryId, originalsOn, profile, text } from './fields.ts';
+import { HTTP_BODY_BYTES_MAX, HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { albumId, artistId, count, genreId, id, libraryId, originalsOn, profile, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { chapters, SongSchema } from './songs.ts';
@@ -212,6 +212,17 @@ export const libraryRoutes = {
     audience: 'listener',
     params: input({ id: albumId }),
     response: AlbumPageSchema,
+  },
+  'POST /api/albums/find': {
+    summary: 'Find an album again by the ID and the songs that it had, even if another album has that ID now',
+    audience: 'listener',
+    uncounted: true,
+    body: input({ id: albumId, songs: songIds }),
+    bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
+    response: object({
+      found: array(AlbumPageSchema, { description: 'Several if the album was split, and none if it is gone' }),
+      isIdTaken: { ...flag, description: 'Whether the ID now belongs to an album that is not among these' },
+    }),
   },
   'GET /api/albums/:id/chapters': {
     summary: 'List the chapters in all files of a book or album',

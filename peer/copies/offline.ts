@@ -15,9 +15,10 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { subjectsOf, witnessesOf } from '../../storage/library/references.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
-import type { PinStore } from '../../storage/pin-store.ts';
+import type { CollectionPin, PinStore } from '../../storage/pin-store.ts';
 import type { Contents } from './fetching/collections.ts';
 import type { Job } from './copier.ts';
 import type { Copying } from './copying.ts';
@@ -35,7 +36,7 @@ const RETRY_MS: Millis = 60_000;
 export interface OfflineOptions {
   readonly self: PeerId;
   readonly tasks: Tasks;
-  readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
+  readonly store: Pick<PinStore, 'collections' | 'pinCollection' | 'unpinCollection'>;
   readonly cache: Pick<ChunkCache, 'bytesMax' | 'complete' | 'has' | 'roomFor' | 'unusedBytes'>;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
   readonly machines: Lan;
@@ -53,7 +54,7 @@ export interface OfflineOptions {
 /** A pinned album or playlist, looked up in the library. */
 interface Resolved {
   /** The pin as it is stored. The halves of an album that was split share theirs. */
-  readonly collection: Collection;
+  readonly collection: CollectionPin;
   /** Undefined if the album or playlist was deleted. */
   readonly contents: Contents | undefined;
   /** The encoding to keep for each song that is in the library. */
@@ -92,42 +93,76 @@ export class Offline {
   async list(): Promise<PinnedCollectionJson[]> {
     await this.update();
     const library = await this.#options.catalog.library();
-    return this.#resolved.flatMap(({ contents, ...resolved }) =>
+    const listed = this.#resolved.flatMap(({ contents, ...resolved }) =>
       contents ? this.#describe(resolved, contents, library) : [],
     );
+    // Albums that were merged may each have a pin.
+    return [...new Map(listed.map((pin) => [`${pin.kind}/${pin.id}`, pin])).values()];
   }
 
   /** Pins or unpins an album or playlist. @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
   set(asked: Collection, isPinned: boolean): Promise<void> {
-    const { store, catalog } = this.#options;
     return this.#task.exclusive(async () => {
       await this.#update();
-
-      const { contents, audios } = await this.#resolve(asked);
-      // Retagging an album or restoring a playlist changes its id, so pins are compared by their current ids.
-      const id = contents?.id ?? asked.id;
-      const pins = this.#resolved.filter(
-        (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
-      );
-
-      if (!isPinned) {
-        if (pins.length === 0) throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
-        for (const pin of pins) {
-          const otherHalves = this.#resolved.filter((each) => each !== pin && each.collection === pin.collection);
-          for (const half of otherHalves)
-            if (half.contents) await store.setCollection({ kind: asked.kind, id: half.contents.id }, true);
-          await store.setCollection(pin.collection, false);
-        }
-      } else if (pins.length === 0) {
-        if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
-        this.#checkRoom(audios, await catalog.library());
-        // Freeing a slot may drop another pin, so it comes after every other reason to refuse.
-        await this.#ensureFreePinSlot();
-        await store.setCollection({ kind: asked.kind, id }, true);
-      }
-
+      await (isPinned ? this.#pin(asked) : this.#unpin(asked));
       await this.#update();
     });
+  }
+
+  async #pin(asked: Collection): Promise<void> {
+    const { kind } = asked;
+    const { contents, audios } = await this.#resolve(asked);
+    if (!contents) {
+      if (this.#storedUnder(asked).length > 0) return;
+      throw new PeerError('NOT_FOUND', `there is no such ${kind}`);
+    }
+    if (this.#pinsOf(kind, contents.id).length > 0) return;
+
+    this.#checkRoom(audios, await this.#options.catalog.library());
+    // Freeing a slot may drop another pin, so it comes after every other reason to refuse.
+    await this.#ensureFreePinSlot();
+    await this.#store({ kind, id: contents.id });
+  }
+
+  async #unpin(asked: Collection): Promise<void> {
+    const { kind } = asked;
+    const pins = await this.#pinsMeantBy(asked);
+    if (pins.length === 0) throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
+
+    // The other halves of a split album get pins of their own first, so that a crash can't unpin them.
+    const removed = new Set(pins.map(({ collection }) => collection));
+    const otherHalves = this.#resolved.filter((each) => removed.has(each.collection) && !pins.includes(each));
+    for (const id of new Set(otherHalves.flatMap(({ contents }) => contents?.id ?? []))) {
+      const hasOwnPin = this.#pinsOf(kind, id).some(({ collection }) => !removed.has(collection));
+      if (!hasOwnPin) await this.#store({ kind, id });
+    }
+
+    for (const pin of removed) await this.#options.store.unpinCollection(pin);
+  }
+
+  /** A page or script may still use the id that a pin was stored under. That id means the pin, unless it is another
+   *  collection's current id by now. */
+  async #pinsMeantBy(asked: Collection): Promise<Resolved[]> {
+    const opened = await this.#options.contentsOf(asked);
+    const stored = opened?.id === asked.id ? [] : this.#storedUnder(asked);
+    const meant = stored.find(({ contents }) => contents?.id === opened?.id) ?? stored[0];
+    if (meant) return meant.contents ? this.#pinsOf(asked.kind, meant.contents.id) : [meant];
+    return opened ? this.#pinsOf(asked.kind, opened.id) : [];
+  }
+
+  /** Retagging an album or restoring a playlist changes its id, so pins are compared by their current ids. */
+  #pinsOf(kind: Collection['kind'], currentId: string): Resolved[] {
+    return this.#resolved.filter(({ collection, contents }) => collection.kind === kind && contents?.id === currentId);
+  }
+
+  #storedUnder({ kind, id }: Collection): Resolved[] {
+    return this.#resolved.filter(({ collection }) => collection.kind === kind && collection.id === id);
+  }
+
+  async #store({ kind, id }: Collection): Promise<void> {
+    const { store, catalog } = this.#options;
+    const witnesses = kind === 'album' ? witnessesOf(await catalog.library(), id) : undefined;
+    await store.pinCollection({ kind, id, witnesses });
   }
 
   get #isIdle(): boolean {
@@ -145,7 +180,7 @@ export class Offline {
         'TOO_LARGE',
         `a computer can be asked to keep at most ${PINNED_COLLECTIONS_MAX} albums and playlists`,
       );
-    await this.#options.store.setCollection(deleted.collection, false);
+    await this.#options.store.unpinCollection(deleted.collection);
   }
 
   /** Checks that these songs fit beside the pinned ones that are still to be downloaded. @throws PeerError TOO_LARGE */
@@ -227,10 +262,12 @@ export class Offline {
   }
 
   /** A pin on an album that was split keeps each half. */
-  async #resolvePin(pin: Collection): Promise<Resolved[]> {
-    const halves = pin.kind === 'album' ? (await this.#options.catalog.library()).albumsUnder(pin.id) : [];
-    if (halves.length < 2) return [await this.#resolve(pin)];
-    return Promise.all(halves.map(async ({ id }) => ({ ...(await this.#resolve({ ...pin, id })), collection: pin })));
+  async #resolvePin(pin: CollectionPin): Promise<Resolved[]> {
+    if (pin.kind !== 'album') return [await this.#resolve(pin)];
+
+    const albums = subjectsOf(await this.#options.catalog.library(), pin);
+    if (albums.length === 0) return [{ collection: pin, contents: undefined, audios: [] }];
+    return Promise.all(albums.map(async ({ id }) => ({ ...(await this.#resolve({ ...pin, id })), collection: pin })));
   }
 
   /** Looks up the pinned collections again, and brings the download queue in line with them. */

@@ -7,11 +7,11 @@ const STORED = 'device';
 /** The time that the player tab needs to answer a new tab. */
 const ANSWER_MS = 100;
 
-const newDevice = (): string =>
+export const randomId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** Id that this browser chose for itself. */
-export const device = stored(STORED) ?? newDevice();
+export const device = stored(STORED) ?? randomId();
 store(STORED, device);
 
 const isTablet =

@@ -15,6 +15,8 @@ export interface Download {
   readonly songs: readonly SongJson[];
   /** Set while the library no longer has it. */
   readonly isGone?: boolean;
+  /** The id of an album that had to give up its address to another album. */
+  readonly formerAlbumId?: string;
   /** The ids of songs that the list had before the house was rebuilt from a backup, and that the new house has yet to
    *  list in it. They stay downloaded meanwhile. */
   readonly awaited?: readonly string[];
@@ -90,6 +92,17 @@ export class DownloadStore {
 
   set<Kind extends keyof Kinds>(kind: Kind, id: string, value: Kinds[Kind]): Promise<void> {
     return set([kind, id], value, this.#store);
+  }
+
+  /** Replaces the lists at these addresses, except those that were removed meanwhile. It takes one transaction, because
+   *  a list may move to the address of another. */
+  moveLists(moves: ReadonlyMap<string, readonly Download[]>): Promise<void> {
+    return this.#store('readwrite', async (store) => {
+      const stored = (await idsIn(store, 'list')).filter((href) => moves.has(href));
+      for (const href of stored) store.delete(['list', href]);
+      for (const list of stored.flatMap((href) => moves.get(href) ?? [])) store.put(list, ['list', list.href]);
+      return promisifyRequest(store.transaction);
+    });
   }
 
   setLiked(ids: readonly string[], isLiked: boolean): Promise<void> {

@@ -14,6 +14,7 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
 import { chaptersJsonOf } from '../../library/chapters.ts';
+import { albumsOfDownload } from '../../library/downloaded-albums.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
 import { librariesCovered, type LibraryRequest, listLibraries } from '../../library/libraries.ts';
 import { type Caller, librariesFor, readableProfile } from '../auth/viewers.ts';
@@ -107,6 +108,21 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
     const splitInto = library.albumsUnder(params.id).map(({ id }) => id);
     return { ...page, ...(otherVersions.length > 0 && { otherVersions }), ...(splitInto.length > 1 && { splitInto }) };
+  },
+
+  'POST /api/albums/find': async ({ body, core }) => {
+    const session = await core.session();
+    // A phone deletes the songs that the answer lacks, so this waits for the whole library.
+    const library = await session.catalog.library();
+    const albums = albumsOfDownload(library, body.id, body.songs as SongId[]);
+    const named = library.withCurrentId(body.id);
+    const isIdTaken = named !== undefined && !albums.some(({ id }) => id === named.id);
+
+    const pages = albums.map(async (album) => ({
+      album: toAlbumJson(album),
+      tracks: await session.library.tracksOf(inPlayingOrder(album.songs)).toArray(),
+    }));
+    return { found: await Promise.all(pages), isIdTaken };
   },
 
   'GET /api/albums/:id/chapters': async ({ params, core }) => {

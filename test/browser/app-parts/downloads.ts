@@ -2,9 +2,10 @@
 import type { Page } from 'playwright-core';
 import { PASSWORD } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { COVER, machineWith, WINDOW } from './house.ts';
+import { COVER, machineWith, SALT, WINDOW } from './house.ts';
 import { makePrivate } from './login.ts';
 import { chooseInPersonMenu, heardTo, PHONE, REFUSED, shows, UNREACHABLE } from './visitor.ts';
 
@@ -182,4 +183,39 @@ appTest('a download follows a rename, and frees its paused song', async (t, watc
   await sees(page, /^0 MB on this device/);
   await page.locator('.player').getByRole('button', { name: 'Play', exact: true }).click();
   await heardTo(page, 3);
+});
+
+appTest('two downloads keep their songs if their albums swap names while the phone is away', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW, { ...SALT, artist: WINDOW.artist }]);
+  const songs = await songsOf(peer);
+  const page = await watch.visit(peer.httpUrl, { name: 'Anna', device: PHONE });
+  const albums = [WINDOW, SALT].map(({ name }) => songs.filter(({ album }) => album === name));
+  for (const [first] of albums) {
+    await page.goto(`${peer.httpUrl}/albums/${first!.albumId}`);
+    await download(page);
+  }
+  const downloaded = page.getByText('Downloaded · 3 songs');
+  await downloaded.nth(1).waitFor();
+  await page.goto('about:blank');
+
+  for (const [i, album] of ['Spare', WINDOW.name, SALT.name].entries()) {
+    const data = { profile: 'Anna', songs: albums[i % 2]!.map(({ id }) => id), album };
+    await page.request.post(`${peer.httpUrl}/api/corrections`, { data });
+    await settled(peer);
+  }
+
+  const fetched: string[] = [];
+  page.on('request', (request) => request.url().includes('/audio') && fetched.push(request.url()));
+  await page.goto(`${peer.httpUrl}/downloads`);
+  const firstTitles = () =>
+    page.evaluate(`(async () => {
+      const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const { name } = (await indexedDB.databases()).find(({ name }) => name.startsWith('downloads/'));
+      const store = (await done(indexedDB.open(name))).transaction('downloads').objectStore('downloads');
+      const lists = await done(store.getAll(IDBKeyRange.bound(['list'], ['list', []])));
+      return lists.map(({ name, songs }) => name + ': ' + songs[0].title).sort();
+    })()`);
+  t.same(...(await eventually(firstTitles, ['Kitchen Window: Low Tide', 'Salt Hours: Kettle'])));
+  await downloaded.nth(1).waitFor();
+  t.same(fetched, []);
 });

@@ -91,8 +91,8 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
   const downloads: string[] = [];
   page.on('request', (request) => request.url().includes('/audio') && downloads.push(request.url()));
   const listedAgain = page.waitForResponse(async (response) => {
-    if (!response.url().includes('/api/albums/')) return false;
-    const { tracks }: { tracks: SongJson[] } = await response.json();
+    if (!response.url().includes('/api/albums/find')) return false;
+    const { tracks }: { tracks: SongJson[] } = (await response.json()).found[0];
     return tracks.filter(({ albumLoudness }) => albumLoudness).length === 2;
   });
   await write(['ALBUM', 'TRACK'], -12);

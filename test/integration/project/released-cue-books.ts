@@ -70,6 +70,8 @@ t.test(`a half-heard book that ${NINTH} cut into tracks becomes one file`, { ski
   t.match(song, { year: 1931, artists: listed[0]?.artists });
   t.same(song.chapters[1], { startMs: 60_000, title: 'Gust' });
   t.match(await api.get(`albums/${listed[0]?.albumId}`), { tracks: [{ id: book }] });
+  const download = { id: listed[0]?.albumId, songs: tracks };
+  t.match(await api.post('albums/find', download), { found: [{ tracks: [{ id: book }] }] }, 'a phone finds the book');
   await hasPlace([[book], 140_000]);
   t.has(await api.get(QUEUE), { songs: [book], index: 0, positionMs: 140_000 });
   t.match(await api.get('stars?profile=Anna'), { total: 1, stars: [{ songId: book }] });

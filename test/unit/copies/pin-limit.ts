@@ -1,28 +1,28 @@
-// Pinning an album on a computer that has as many pins as it may have.
+// Pinning a playlist on a computer that has as many pins as it may have.
 import t from 'tap';
 import type { Collection } from '../../../lib/api/copies.ts';
 import { PINNED_COLLECTIONS_MAX } from '../../../lib/limits.ts';
 import { Offline, type OfflineOptions } from '../../../peer/copies/offline.ts';
 import { testTasks } from '../../fixtures/parts/tasks.ts';
 
-const album = (id: string): Collection => ({ kind: 'album', id });
+const playlist = (id: string): Collection => ({ kind: 'playlist', id });
 
-t.test("a deleted album's pin only makes way for a pin that is accepted", async (t) => {
+t.test("a deleted playlist's pin only makes way for a pin that is accepted", async (t) => {
   const pins = new Set(['deleted', ...Array.from({ length: PINNED_COLLECTIONS_MAX - 1 }, (_, i) => `kept ${i}`)]);
   const song = { audio: 'song', sizeBytes: 100, is: () => false, holders: { owners: [], copiers: [] } };
   const library = {
     recordings: { encodingsOf: (id: string) => [id] },
     song: () => song,
     entry: () => song,
-    albumsUnder: () => [],
   };
   const offline = new Offline({
     tasks: testTasks(),
     store: {
       get collections() {
-        return [...pins].map(album);
+        return [...pins].map(playlist);
       },
-      setCollection: async ({ id }: Collection, isPinned: boolean) => void (isPinned ? pins.add(id) : pins.delete(id)),
+      pinCollection: async ({ id }: Collection) => void pins.add(id),
+      unpinCollection: async ({ id }: Collection) => void pins.delete(id),
     },
     cache: { bytesMax: 10, roomFor: () => 10 },
     catalog: { complete: async () => undefined, library: async () => library },
@@ -35,10 +35,10 @@ t.test("a deleted album's pin only makes way for a pin that is accepted", async 
   } as unknown as OfflineOptions);
   const pinned = (): string[] => [...pins].filter((id) => !id.startsWith('kept'));
 
-  await t.rejects(offline.set(album('large'), true), { message: /these songs need/ });
+  await t.rejects(offline.set(playlist('large'), true), { message: /these songs need/ });
   t.strictSame(pinned(), ['deleted']);
 
-  await offline.set(album('small'), true);
+  await offline.set(playlist('small'), true);
   t.strictSame(pinned(), ['small']);
-  await t.rejects(offline.set(album('another'), true), { message: /at most/ });
+  await t.rejects(offline.set(playlist('another'), true), { message: /at most/ });
 });

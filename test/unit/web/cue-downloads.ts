@@ -33,7 +33,8 @@ t.test('downloaded tracks stay until their file has arrived', async (t) => {
   const web = await openPage(t, ({ path }) => {
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/hidden') return Response.json({ hidden: [], songs: [] });
-    if (path === '/api/albums/gale') return Response.json({ album: { id: 'gale', name: 'Gale' }, tracks: [BOOK] });
+    if (path === '/api/albums/find')
+      return Response.json({ found: [{ album: { id: 'gale', name: 'Gale' }, tracks: [BOOK] }] });
     if (path !== '/api/songs/book/audio') return errorResponse(404, 'NOT_FOUND');
     return canSend ? new Response('audio') : errorResponse(404, 'SONG_UNAVAILABLE');
   });

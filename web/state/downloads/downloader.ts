@@ -20,6 +20,7 @@ import { withStoredTracks } from './cue-tracks.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { withChanges } from './library/playlists.ts';
 import { currentList, currentLists, rememberListener } from './lists.ts';
+import { withRoomMade } from './moved-lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
 import { chosenCovers, storeChosenCovers } from './playlist-covers.ts';
@@ -226,6 +227,8 @@ export class Downloader {
 
     const hidden = await rememberListener(this.owner);
     const remembered = await store.get('remembered', '');
+    const moves = new Map<string, readonly Download[]>();
+    const unchecked: Download[] = [];
     for (const list of this.lists.peek() ?? []) {
       if (list.playlist && this.owner.outbox.isUnsaved(list.playlist.id)) continue;
       const latest = await currentLists(followRestore(list, remembered?.playlists), hidden).then(
@@ -235,14 +238,16 @@ export class Downloader {
             ? [{ ...list, isGone: true }]
             : [list],
       );
+      if (latest[0] === list) unchecked.push(list);
       if (JSON.stringify(latest) === JSON.stringify([list])) continue;
 
       // The list must not be replaced with another network's, nor brought back if it was removed meanwhile.
       if (!(await isAtHome(this.owner))) return;
-      if (await store.get('list', list.href)) for (const one of latest) await store.set('list', one.href, one);
-      if (latest.every(({ href }) => href !== list.href)) await store.delete('list', [list.href]);
+      if (latest.some(({ href }) => href !== list.href)) moves.set(list.href, latest);
+      else if (await store.get('list', list.href)) for (const one of latest) await store.set('list', one.href, one);
     }
 
+    if (moves.size > 0) await store.moveLists(withRoomMade(moves, unchecked));
     await this.#listsChanged();
     await storeChosenCovers(this.lists.peek(), store).catch(console.warn);
     await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);

@@ -1,7 +1,8 @@
 // Fetches a download's current songs. They must come from a computer, since songs missing from the list are deleted.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
+import type { AlbumPageJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
+import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit, HTTP_SONGS_MAX } from '../../../lib/limits.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
 import { askComputer } from '../../api/client.ts';
 import { NoResponseError } from '../../api/machines.ts';
@@ -9,6 +10,7 @@ import { isStored } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { isAmong, recordingOf } from '../library/marks.ts';
+import { setAside } from './moved-lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 
 interface Row {
@@ -21,9 +23,12 @@ interface Row {
 interface Page {
   readonly about: Pick<Download, 'name' | 'album' | 'playlist' | 'mix' | 'isGone'>;
   readonly rows: readonly Row[];
-  /** The halves of an album that has been split since it was downloaded. */
-  readonly splitInto?: readonly string[] | undefined;
 }
+
+const albumPage = ({ album, tracks }: AlbumPageJson): Page => ({
+  about: { name: album.name, album },
+  rows: tracks.map((song) => ({ song })),
+});
 
 async function pageOf({ href, name, songs: stored }: Download, offset: number): Promise<Page> {
   const [, kind, id = ''] = href.split('/');
@@ -50,9 +55,7 @@ async function pageOf({ href, name, songs: stored }: Download, offset: number): 
     const kept = total === 0 ? stored.slice(offset, offset + limit) : songs;
     return { about: { name, ...(total === 0 && { isGone: true }) }, rows: kept.map((song) => ({ song })) };
   }
-  const { album, tracks, splitInto } = await askComputer('GET /api/albums/:id', { params: { id } });
-  const rows = tracks.slice(offset, offset + limit).map((song) => ({ song }));
-  return { about: { name: album.name, album }, rows, splitInto };
+  return albumPage(await askComputer('GET /api/albums/:id', { params: { id } }));
 }
 
 /** The songs that a download had before its house was rebuilt from a backup, and that the house hasn't listed again. */
@@ -69,7 +72,9 @@ function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly 
 export async function currentList(download: Download, hidden: HiddenJson, firstPage?: Page): Promise<Download> {
   const first = firstPage ?? (await pageOf(download, 0));
   const pages = [first];
-  while (pages.at(-1)?.rows.length === limit) pages.push(await pageOf(download, pages.length * limit));
+  // An album comes whole.
+  while (!first.about.album && pages.at(-1)?.rows.length === limit)
+    pages.push(await pageOf(download, pages.length * limit));
 
   const hiddenIds = new Set(hidden.songs);
   const stored = new Map<string | undefined, SongJson>();
@@ -89,7 +94,7 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
     : songs;
 
   return {
-    // A renamed album has a new id, and the library leads the former one to it.
+    // A renamed album has a new id.
     href: first.about.album ? `/albums/${first.about.album.id}` : download.href,
     ...first.about,
     ...(awaited.length > 0 && { awaited: awaited.flatMap(({ song }) => song?.id ?? []) }),
@@ -98,23 +103,27 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
   };
 }
 
-/** Like `currentList`, but an album that was split becomes a download for each half, except for those that were added
- *  to the library after the download's last refresh. */
+/** Like `currentList`, but follows a list to its new address. An album that was split becomes a download for each half. */
 export async function currentLists(download: Download, hidden: HiddenJson): Promise<Download[]> {
+  if (download.href.startsWith('/albums/')) return currentAlbums(download, hidden);
+
   const first = await pageOf(download, 0);
-  const [, ...otherIds] = first.splitInto ?? [];
   // A playlist that was restored from the trash has a new address.
   const href = first.about.playlist ? `/playlists/${first.about.playlist.id}` : download.href;
-  if (otherIds.length === 0) return [await currentList({ ...download, href }, hidden, first)];
+  return [await currentList({ ...download, href }, hidden, first)];
+}
 
-  const storedIds = new Set(download.songs.map(({ id }) => id));
-  const wasInDownload = ({ songs, album }: Download): boolean =>
-    songs.some((song) => isAmong(song, storedIds)) ||
-    (album?.addedAtMs ?? 0) <= (download.album?.addedAtMs ?? Infinity);
-  const halves = otherIds.map((id) => currentList({ href: `/albums/${id}`, name: download.name, songs: [] }, hidden));
-  const others = (await Promise.all(halves)).filter(wasInDownload);
+/** An album is found by its songs, because its id may have changed or passed to another album. */
+async function currentAlbums(download: Download, hidden: HiddenJson): Promise<Download[]> {
+  const id = download.formerAlbumId ?? download.href.replace('/albums/', '');
+  const step = Math.ceil(download.songs.length / HTTP_SONGS_MAX);
+  const body = { id, songs: download.songs.filter((_, i) => i % step === 0).map((song) => song.id) };
+  const { found, isIdTaken } = await askComputer('POST /api/albums/find', { body });
+  const [first, ...otherHalves] = found.map(albumPage);
+  if (!first) return [{ ...(isIdTaken ? setAside(download) : download), isGone: true }];
 
-  const moved = new Set(others.flatMap(({ songs }) => songs.map(({ id }) => id)));
+  const others = await Promise.all(otherHalves.map((page) => currentList({ ...download, songs: [] }, hidden, page)));
+  const moved = new Set(others.flatMap(({ songs }) => songs.map((song) => song.id)));
   const songs = download.songs.filter((song) => !isAmong(song, moved));
   return [await currentList({ ...download, songs }, hidden, first), ...others];
 }

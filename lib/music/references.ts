@@ -29,6 +29,8 @@ export interface Subject {
 export interface Witness<S> {
   /** The album that lists it, or the file that has replaced it there. */
   readonly album: S | undefined;
+  /** Its artists and its album's, starting with its main one. Only needed for a reference to an artist. */
+  readonly artists?: readonly S[];
   /** False if it was deleted without a replacement. */
   readonly isPresent: boolean;
   /** Whether the subject would have it, if it hadn't been deleted. */
@@ -67,12 +69,17 @@ export function resolveReference<S extends Subject>(reference: Reference, music:
 
   // Nearly every reference still means the subject that has its id.
   const named = music.subject(id);
-  if (named && (isArtist || !witnesses || hasMostWitnesses(named, witnesses, music))) return [named];
+  const isStillMeant = isArtist ? hasAnyWitness : hasMostWitnesses;
+  if (named && (!witnesses || isStillMeant(named, witnesses, music))) return [named];
   if (!witnesses) return heirsWithoutStrays(reference, music);
 
   const known = witnesses.songs.flatMap((song) => music.witness(song, id) ?? []);
-  const albums = isArtist ? [] : albumsWith(known, witnesses, music);
-  if (albums.length > 0) return named && albums.includes(named) ? [named] : albums;
+  const found = isArtist ? artistWithMost(known, witnesses) : albumsWith(known, witnesses, music);
+  if (found.length > 0) return named && found.includes(named) ? [named] : found;
+
+  // An artist whose songs were deleted can release more. If the songs are by others now, the name has been reused.
+  if (isArtist && named)
+    return isMost(known.filter(({ isPresent }) => isPresent).length, witnesses.songs.length) ? [] : [named];
 
   // The songs of a forgotten computer, or of another house's backup, leave only the id to go by.
   if (!isMost(known.length, witnesses.songs.length)) return heirsWithoutStrays(reference, music);
@@ -89,6 +96,15 @@ export function resolveReference<S extends Subject>(reference: Reference, music:
 function hasMostWitnesses<S extends Subject>(album: S, { id, songs }: Witnesses, music: Music<S>): boolean {
   let count = 0;
   return songs.some((song) => music.witness(song, id)?.album === album && isMost(++count, songs.length));
+}
+
+function hasAnyWitness<S extends Subject>(artist: S, { id, songs }: Witnesses, music: Music<S>): boolean {
+  return songs.some((song) => music.witness(song, id)?.artists?.includes(artist));
+}
+
+function artistWithMost<S extends Subject>(known: readonly Witness<S>[], { songs }: Witnesses): S[] {
+  const artists = [...groupBy(known, (witness) => witness.artists?.[0])];
+  return artists.flatMap(([artist, held]) => (artist && isMost(held.length, songs.length) ? [artist] : []));
 }
 
 /** The albums that have most of the witnesses, and the halves: those whose tracks the witnesses mostly stand for. */

@@ -27,10 +27,16 @@ export interface Resolution {
   readonly dependsOnAll: boolean;
 }
 
-/** Undefined unless the library has the album or artist. @param id its current id, or a former one */
+/** Undefined unless the library has the album or artist. An artist who mostly appears with others has none either,
+ *  because correcting a shared credit would pass the reference to someone else. @param id a current or a former one */
 export function witnessesOf(library: Library, id: string): Witnesses | undefined {
   const subject = library.albumOrArtist(id);
-  return subject && pickWitnesses(subject.id, tracksOf(subject));
+  if (!subject) return undefined;
+
+  const tracks = tracksOf(subject);
+  if (subject instanceof Album) return pickWitnesses(subject.id, tracks);
+  const own = tracks.filter(({ artists }) => artists.length === 1 && artists[0]?.of === subject);
+  return 2 * own.length > tracks.length ? pickWitnesses(subject.id, own) : undefined;
 }
 
 /** The albums or the artist that a reference counts for. */
@@ -62,12 +68,14 @@ const groupedAlbumOf = (entry: LibrarySong): string => entry.columns.texts.at(en
 
 class LibraryWitness implements Witness<Named> {
   readonly album: Album | undefined;
+  readonly artists: readonly Artist[];
   readonly isPresent: boolean;
   readonly #entry: LibrarySong;
 
-  constructor(entry: LibrarySong, listed: Album | undefined) {
+  constructor(entry: LibrarySong, listed: Album | undefined, artists: readonly Artist[] = []) {
     this.album = listed;
-    this.isPresent = listed !== undefined || entry.exists;
+    this.artists = artists;
+    this.isPresent = listed !== undefined || artists.length > 0 || entry.exists;
     this.#entry = entry;
   }
 
@@ -111,6 +119,8 @@ class LibraryMusic implements Music<Named> {
 
   witness(song: SongId, id: string): Witness<Named> | undefined {
     const entry = this.#entryOf(song, id);
+    if (entry && id.startsWith('ar-')) return this.#witnessOfArtist(entry);
+
     const album = entry?.listedAlbum;
     if (entry && album) return new LibraryWitness(entry, this.#consult(album));
 
@@ -140,6 +150,15 @@ class LibraryMusic implements Music<Named> {
     return tracksOf(subject).filter(
       (track) => hadId(track.credit) || (track.namesAlbumArtist && hadId(track.albumCredit)),
     ).length;
+  }
+
+  /** A deleted song follows its replacement to any album. */
+  #witnessOfArtist(entry: LibrarySong): Witness<Named> {
+    const song = this.#library.song(entry.id);
+    if (song !== entry) this.hasMetLooseWitness = true;
+
+    const artists = song ? [...song.artists, ...song.albumArtists].map(({ of }) => this.#consult(of)) : [];
+    return new LibraryWitness(entry, undefined, artists);
   }
 
   #consult<T extends Named>(subject: T): T {

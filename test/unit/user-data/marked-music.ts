@@ -275,6 +275,33 @@ t.test('two albums that have swapped names keep their ratings, and lose them sep
   t.same(rated(), [5, undefined]);
 });
 
+t.test('a renamed artist keeps their marks when another takes their name, and on another computer', async (t) => {
+  const here = house(t, [...REEDS, ...KITES]);
+  const by = (artist: string) => ({ artist, albumArtist: artist });
+  await here.mark(here.artistOf(REEDS));
+  here.put([...retagged(REEDS, by('Bo Lind')), ...retagged(KITES, by('Ida Marsh'))]);
+  t.ok(here.isMarked(here.artistOf(REEDS)));
+  t.notOk(here.isMarked(here.artistOf(KITES)));
+
+  here.put(albumNamed('Reeds', { artist: 'Ida Wren' }));
+  t.ok(here.isMarked(here.artistOf(REEDS)), 'these files know no former names');
+});
+
+t.test('an artist keeps their marks when the marked songs are deleted, or drop them as a guest', async (t) => {
+  const duets = albumNamed('Duets', { artist: 'Bo Lind', artists: ['Bo Lind', 'Ida Marsh'] });
+  for (const [before, after] of [
+    [REEDS, REEDS.map(deleted)],
+    [duets, albumNamed('Duets', { artist: 'Bo Lind' })],
+  ] as const) {
+    const here = house(t, [...before, ...KITES]);
+    const { id, name } = here.track(before[0]!.song).artists.at(-1)!.of;
+    await here.mark({ what: 'artist', id, name });
+    here.put([...TIDES, ...after]);
+    t.ok(here.isMarked(here.artistOf(TIDES)));
+    t.notOk(here.isMarked(here.artistOf(KITES)));
+  }
+});
+
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   await here.mark(here.albumOf(REEDS));

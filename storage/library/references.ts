@@ -8,6 +8,7 @@ import {
   type Witness,
   type Witnesses,
 } from '../../lib/music/references.ts';
+import { isPodcastGenre } from '../../lib/playback/resumable.ts';
 import { Album, type Artist, type LibrarySong } from './album-artist-genre.ts';
 import { digitsOf } from './former-ids/ids-before-edits.ts';
 import { songsFrom } from './former-ids/split-albums.ts';
@@ -66,6 +67,12 @@ function tracksOf(subject: Named): LibrarySong[] {
 /** The album that grouping has put an entry on. A deleted entry has one too. */
 const groupedAlbumOf = (entry: LibrarySong): string => entry.columns.texts.at(entry.cell(COLUMN.albumId));
 
+/** Grouping doesn't keep a deleted album apart from a namesake that came later. A podcast runs for years. */
+const isFromOtherYear = ({ year }: LibrarySong, album: Album): boolean =>
+  ![0, year].includes(album.year) &&
+  year !== 0 &&
+  !album.genreLists.some((genres) => genres.some(({ text }) => isPodcastGenre(text)));
+
 class LibraryWitness implements Witness<Named> {
   readonly album: Album | undefined;
   readonly artists: readonly Artist[];
@@ -88,7 +95,8 @@ class LibraryWitness implements Witness<Named> {
 
     // A podcast still counts its deleted episodes as its own, and a remaster has the same titles.
     const grouped = groupedAlbumOf(entry);
-    if (grouped === subject.id || (songsFrom(subject, grouped) > 0 && grouped !== '')) return true;
+    const isGrouped = grouped === subject.id || (songsFrom(subject, grouped) > 0 && grouped !== '');
+    if (isGrouped && !isFromOtherYear(entry, subject)) return true;
     return [...subject.songs].some(({ titleHash }) => titleHash === entry.titleHash);
   }
 }

@@ -192,6 +192,17 @@ t.test('a namesake gets no marks, neither from older files nor by outliving the 
   t.ok(here.isMarked(here.albumOf(reeds)), 'the marks return with the album');
 });
 
+t.test('a namesake that comes after the album was deleted gets no marks, but a remaster does', async (t) => {
+  const reeds = albumNamed('Reeds', { year: 2001 });
+  const remaster = albumNamed('Reeds', { year: 2021, codec: 'flac', durationMs: 190_000 });
+  for (const later of [NAMESAKE, NAMESAKE.slice(0, 1), remaster]) {
+    const here = house(t, reeds);
+    await here.mark(here.albumOf(reeds));
+    here.put([...reeds.map(deleted), ...later]);
+    t.equal(here.isMarked(here.albumOf(later)), later === remaster);
+  }
+});
+
 t.test("a book's marks don't spread to its sequel", async (t) => {
   const book = (title: string, addedMs: number) =>
     albumFiles([title], {
@@ -231,7 +242,8 @@ t.test('deleting a hidden deluxe edition leaves the regular one alone', async (t
 });
 
 t.test('a podcast keeps its marks when the marked episodes are gone, and when it is then renamed', async (t) => {
-  const episodes = (name: string) => albumNamed(name, { album: 'Owls', genre: ['Podcast'], folder: 'Owls' });
+  const episodes = (name: string) =>
+    albumNamed(name, { album: 'Owls', genre: ['Podcast'], folder: 'Owls', year: name === 'Early' ? 2020 : 2024 });
   const later = episodes('Late').map((one, i) => ({ ...one, tags: { ...one.tags, track: 5 + i } }));
   const here = house(t, episodes('Early'));
   await here.mark(here.albumOf(episodes('Early')));

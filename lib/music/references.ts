@@ -84,13 +84,26 @@ export function resolveReference<S extends Subject>(reference: Reference, music:
   // The songs of a forgotten computer, or of another house's backup, leave only the id to go by.
   if (!isMost(known.length, witnesses.songs.length)) return heirsWithoutStrays(reference, music);
 
-  // Edits may spread an artist's songs over many artists, so their heir needn't have most of them.
+  const heirs = music.heirsOf(id, reference.atMs);
+  if (isArtist) return heirs.filter((heir) => continuesArtist(heir, known, witnesses, music));
+
   const supports = (witness: Witness<S>, heir: S): boolean =>
-    witness.isPresent ? isArtist || witness.album === heir : witness.fits(heir);
-  return music
-    .heirsOf(id, reference.atMs)
-    .filter((heir) => isArtist || heir === named || isRenamed(heir, id, music))
+    witness.isPresent ? witness.album === heir : witness.fits(heir);
+  return heirs
+    .filter((heir) => heir === named || isRenamed(heir, id, music))
     .filter((heir) => isMost(known.filter((witness) => supports(witness, heir)).length, known.length));
+}
+
+/** Edits may spread an artist's songs over many artists, so their heir needn't have most of them. But a few songs that
+ *  have joined another artist pass nothing on. */
+function continuesArtist<S extends Subject>(
+  heir: S,
+  known: readonly Witness<S>[],
+  { total, songs }: Witnesses,
+  music: Music<S>,
+): boolean {
+  const held = known.filter((one) => (one.isPresent ? one.artists?.includes(heir) : one.fits(heir))).length;
+  return (2 * held * total) / songs.length >= Math.min(total, music.trackCountOf(heir));
 }
 
 function hasMostWitnesses<S extends Subject>(album: S, { id, songs }: Witnesses, music: Music<S>): boolean {

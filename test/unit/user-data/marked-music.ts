@@ -314,6 +314,16 @@ t.test('an artist keeps their marks when the marked songs are deleted, or drop t
   }
 });
 
+t.test("one of an artist's scattered songs passes no marks to another artist", async (t) => {
+  const here = house(t, [...KITES, ...REEDS]);
+  await here.mark(here.artistOf(REEDS));
+  for (const [i, artist] of ['Bo Lind', 'Kit Vale', 'Uma Roy', 'Lev Ash'].entries())
+    here.put(retagged(REEDS.slice(i, i + 1), { artist, albumArtist: artist }));
+  // These were misfiled under the marked artist for a while, which makes Bo the heir of that id.
+  here.put(retagged(retagged(KITES, { artist: 'Ida Marsh' }), { artist: 'Bo Lind' }));
+  t.notOk(here.isMarked(here.artistOf(KITES)));
+});
+
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   await here.mark(here.albumOf(REEDS));

@@ -37,11 +37,16 @@ interface Reference {
   readonly what: 'album' | 'artist';
   readonly id: string;
   readonly song: SongId;
+  /** The songs that an artist had then. */
+  readonly songs: readonly SongId[];
   readonly who: (typeof PEOPLE)[number];
 }
 
 const albumMatesOf = ({ track }: EditingComputer, song: SongId): SongId[] =>
   SONGS.filter((other) => track(other).album?.of === track(song).album?.of);
+
+const isBy = ({ track }: EditingComputer, song: SongId, artist: string): boolean =>
+  track(song).artists.some(({ of }) => of.id === artist);
 
 /** For each song, the first song of its album. */
 function groupsIn({ track }: EditingComputer): number[] {
@@ -57,10 +62,14 @@ const viewOf = ({ track }: EditingComputer): unknown[] =>
 
 function checkReferences(computer: EditingComputer, references: readonly Reference[]): void {
   const { library, people, track } = computer;
-  for (const { what, id, song, who } of references) {
+  for (const { what, id, song, songs, who } of references) {
     const current = what === 'album' ? library.album(id) : library.artist(id);
     ok(current, `a former id of an ${what} leads somewhere`);
     if (what === 'album') equal(current.id, track(song).album?.of.id);
+    // An undo may scatter an artist's songs, and a few of them pass no mark to another artist.
+    const held = songs.filter((one) => isBy(computer, one, current.id));
+    if (what === 'artist' && current.id !== id && 2 * held.length <= songs.length) continue;
+
     ok(people.stars.at(who.profile, current.id), `the ${what} is liked`);
     ok(people.ratings.ratingOf(who.profile, current.id), `the ${what} is rated`);
     ok(
@@ -115,7 +124,7 @@ async function run(t: Test, random: Random, log: string[]): Promise<void> {
       await stars.star(who, [{ what, id, name }]);
       await ratings.rate(who, { what, id, name }, 4);
       await hidden.hide(who, [{ what, id, name }]);
-      references.push({ what, id, song, who });
+      references.push({ what, id, song, songs: SONGS.filter((one) => isBy(computer, one, id)), who });
     };
     const actions: Record<string, () => unknown> = {
       songArtist: () => edit([song], { artist }),

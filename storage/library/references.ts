@@ -42,11 +42,11 @@ export function witnessesOf(library: Library, id: string): Witnesses | undefined
 
 /** The albums or the artist that a reference counts for. */
 export const subjectsOf = (library: Library, reference: Reference): readonly Named[] =>
-  resolveReference(reference, new LibraryMusic(library, reference.id));
+  resolveReference(reference, new LibraryMusic(library, reference));
 
 /** Like `subjectsOf`, for a caller that keeps the result. */
 export function resolutionOf(library: Library, reference: Reference): Resolution {
-  const music = new LibraryMusic(library, reference.id);
+  const music = new LibraryMusic(library, reference);
   const subjects = resolveReference(reference, music);
   // Without subjects, it matters whether the id opens other music.
   if (subjects.length === 0) music.heirsOf(reference.id);
@@ -107,11 +107,13 @@ class LibraryMusic implements Music<Named> {
   hasMetLooseWitness = false;
   readonly #library: Library;
   readonly #id: string;
+  readonly #total: number | undefined;
   readonly #named: Named | undefined;
 
-  constructor(library: Library, id: string) {
+  constructor(library: Library, { id, witnesses }: Reference) {
     this.#library = library;
     this.#id = id;
+    this.#total = witnesses?.total;
     this.#named = library.withCurrentId(id);
   }
 
@@ -191,8 +193,29 @@ class LibraryMusic implements Music<Named> {
     const album = replacement?.listedAlbum;
     if (!album) return undefined;
 
-    const hasSameName = replacement.cell(COLUMN.albumKey) === entry.cell(COLUMN.albumKey);
-    const hadId = [album.id, ...album.formerIds].some((one) => one === id || one === groupedAlbumOf(entry));
-    return hasSameName || hadId ? album : undefined;
+    if (replacement.audio === entry.audio && album.songs.size === this.#total) return album;
+
+    // The album may have been renamed between two replacements, and only the files of that time know it.
+    const keys = new Set<number>();
+    const ids = [id];
+    const history = new Set([digitsOf(id)]);
+    const continues = (song: LibrarySong): boolean =>
+      keys.has(song.cell(COLUMN.albumKey)) || (song.albumTags.former ?? []).some((one) => history.has(one));
+
+    const files = new Set([entry]);
+    for (const file of files) {
+      keys.add(file.cell(COLUMN.albumKey));
+      ids.push(groupedAlbumOf(file));
+      // These include the id that its tags would give it without any edit.
+      for (const one of [digitsOf(groupedAlbumOf(file)), ...(file.albumTags.former ?? [])]) history.add(one);
+
+      // A move leaves a deleted entry of the same audio behind, which a later retag doesn't reach.
+      const successor = file.successor && this.#library.entry(file.successor);
+      for (const next of [successor ?? [], this.#library.entriesOf(file.audio)].flat())
+        if (continues(next)) files.add(next);
+    }
+
+    const hadId = [album.id, ...album.formerIds].some((one) => ids.includes(one));
+    return hadId || continues(replacement) ? album : undefined;
   }
 }

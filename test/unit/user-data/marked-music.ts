@@ -164,6 +164,30 @@ t.test('a renamed album keeps its marks in better files, on another computer and
   }
 });
 
+t.test('an album keeps its marks if it is renamed between two rips, or returns under another name', async (t) => {
+  const replacedBy = (files: Files, next: Files): Files =>
+    files.map((file, i) => ({ ...deleted(file), successor: next[i]!.song }));
+  const flacs = retagged(albumNamed('Reeds', { codec: 'flac' }), { album: 'Rushes' });
+  const last = albumNamed('Reeds', { album: 'Rushes', codec: 'opus' });
+  const ripped = house(t, REEDS);
+  await ripped.mark(ripped.albumOf(REEDS));
+  ripped.put([...last, ...replacedBy(REEDS, flacs), ...replacedBy(flacs, last)]);
+  t.ok(ripped.isMarked(ripped.albumOf(last)));
+
+  const moved = house(t, REEDS);
+  await moved.mark(moved.albumOf(REEDS));
+  moved.put(last);
+  for (const [i, file] of replacedBy(retagged(REEDS, { album: 'Rushes' }), last).entries())
+    putFiles(moved.library, file.song, [replacedBy(REEDS, last)[i]!, file]);
+  t.ok(moved.isMarked(moved.albumOf(last)), 'an earlier move has left a record under the old name');
+
+  const returned = house(t, REEDS);
+  await returned.mark(returned.albumOf(REEDS));
+  for (const [i, file] of albumNamed('Reeds', { album: 'Rushes' }).entries())
+    putFiles(returned.library, file.song, [deleted(REEDS[i]!), file]);
+  t.match(returned.people.stars.albumsOf(profile), { length: 1, 0: { name: 'Rushes' } });
+});
+
 t.test('one of two namesakes keeps its marks when its year or release changes', async (t) => {
   for (const change of [{ year: 1999 }, { year: 2001, release: '0f3c1a52-7a35-4d0e-9d55-3c1f0b6f2a11' }]) {
     const here = house(t, [...albumNamed('Reeds', { year: 2001 }), ...NAMESAKE]);

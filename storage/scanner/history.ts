@@ -40,9 +40,17 @@ export function withHistory(file: KnownFile, earlier: EarlierRecord | undefined)
   };
 }
 
-/** Takes over the readings that the house has of a file's bytes, so that they outlast the records that have them. */
-export function withReadingsInHouse(file: KnownFile, inHouse: readonly FileDescription[]): KnownFile {
+function withFormerIdsOf(own: FileDescription, other: FileDescription): FileDescription {
+  const hasOwn = own.details.formerAlbums.length + own.details.formerArtists.length > 0;
+  const { formerAlbums, formerArtists } = other.details;
+  return hasOwn ? own : { ...own, details: { ...own.details, formerAlbums, formerArtists } };
+}
+
+/** Takes over the readings and former ids that the house has of a file's bytes, so that they outlast the records that
+ *  have them. */
+export function withHistoryInHouse(file: KnownFile, inHouse: readonly FileDescription[]): KnownFile {
   const { description } = file;
   const same = inHouse.filter((other) => other.file === description?.file && !other.excerpt);
-  return description ? { ...file, description: same.reduce(withReadingsOf, description) } : file;
+  if (!description) return file;
+  return { ...file, description: same.reduce(withFormerIdsOf, same.reduce(withReadingsOf, description)) };
 }

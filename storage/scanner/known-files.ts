@@ -18,7 +18,7 @@ import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } f
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { hasGrown } from './growth.ts';
 import { inheritancesFrom, withHistoryOfHeir } from './heirs.ts';
-import { withHistory, withReadingsInHouse } from './history.ts';
+import { withHistory, withHistoryInHouse } from './history.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
 import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
 import { lostFilesOf, setAside } from './lost-songs.ts';
@@ -353,7 +353,7 @@ export class KnownFiles {
   /** A file that is new here may be known to the house, as after a restore. */
   async #asNewFile(file: KnownFile): Promise<KnownFile> {
     const inHouse = (file.description && (await this.#options.knownInHouse?.(file.description).catch(() => []))) ?? [];
-    return this.#withDateAdded(withReadingsInHouse(file, inHouse), inHouse);
+    return this.#withDateAdded(withHistoryInHouse(file, inHouse), inHouse);
   }
 
   async #withDateAdded(file: KnownFile, inHouse: readonly FileDescription[]): Promise<KnownFile> {

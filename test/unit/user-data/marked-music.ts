@@ -10,6 +10,8 @@ import { MarkIndex } from '../../../peer/user-data/mark-index.ts';
 import { firstMark, MARK, MARK_KEYS, type MarkedThing } from '../../../peer/user-data/mark-records.ts';
 import { formerIdsOf } from '../../../storage/library/former-ids/ids-before-retags.ts';
 import { witnessesOf } from '../../../storage/library/references.ts';
+import { withHistoryInHouse } from '../../../storage/scanner/history.ts';
+import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 import { oneOf, seeded, trials } from '../../fixtures/effort.ts';
 import { editingComputer } from '../../fixtures/parts/editing.ts';
 import { albumFiles, deleted, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
@@ -186,6 +188,14 @@ t.test('an album keeps its marks if it is renamed between two rips, or returns u
   for (const [i, file] of albumNamed('Reeds', { album: 'Rushes' }).entries())
     putFiles(returned.library, file.song, [deleted(REEDS[i]!), file]);
   t.match(returned.people.stars.albumsOf(profile), { length: 1, 0: { name: 'Rushes' } });
+});
+
+t.test('a file that moves to another computer keeps its former ids', async (t) => {
+  const [known] = retagged(REEDS, { album: 'Rushes', artist: 'Ida Wren', albumArtist: 'Ida Wren' }) as [
+    FileDescription,
+  ];
+  const found = { description: { ...known, details: REEDS[0]!.details } } as KnownFile;
+  t.same(withHistoryInHouse(found, [deleted(known)]).description?.details, known.details);
 });
 
 t.test('one of two namesakes keeps its marks when its year or release changes', async (t) => {

@@ -397,6 +397,19 @@ t.test('a backup tells apart the halves of an edit, although it restores the edi
   t.ok((await there.restore(await here.backup())).hadEverything);
 });
 
+t.test("a restore doesn't mark the songs that an edit has left behind", async (t) => {
+  const files = [...REEDS, ...TIDES];
+  const here = house(t, files);
+  await here.edit(REEDS, { album: 'Dawn' });
+  await here.edit(TIDES.slice(0, 3), { album: 'Dawn', disc: 2 });
+  await here.mark(here.albumOf(REEDS));
+
+  const there = house(t, files);
+  await there.restore(await here.backup());
+  t.ok(there.isMarked(there.albumOf(REEDS)));
+  t.notOk(there.isMarked(there.albumOf(TIDES.slice(3))));
+});
+
 t.test('songs that 0.10 has copied from another id are ignored', async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   const tides = here.albumOf(TIDES);

@@ -358,6 +358,18 @@ t.test("one of an artist's scattered songs passes no marks to another artist", a
   t.notOk(here.isMarked(here.artistOf(KITES)));
 });
 
+t.test("a mark that makes way for another doesn't take in the songs that have joined it", async (t) => {
+  const here = house(t, [...REEDS, ...TIDES, ...KITES]);
+  await here.mark(here.artistOf(REEDS));
+  here.put(retagged([...REEDS, ...TIDES], { artist: 'Bo Lind', albumArtist: 'Bo Lind' }));
+  here.put(albumNamed('Other'));
+  await here.mark(here.artistOf(albumNamed('Other')));
+
+  here.put(retagged([...REEDS, ...TIDES], { artist: 'Uma Roy', albumArtist: 'Uma Roy' }));
+  t.ok(here.isMarked(here.artistOf(REEDS)));
+  t.notOk(here.isMarked(here.artistOf(KITES)));
+});
+
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   await here.mark(here.albumOf(REEDS));

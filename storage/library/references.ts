@@ -162,9 +162,10 @@ class LibraryMusic implements Music<Named> {
     ).length;
   }
 
-  /** A deleted song follows its replacement to any album. */
+  /** A deleted song follows its replacement to any album. A new rip of a version that was split off is only its twin. */
   #witnessOfArtist(entry: LibrarySong): Witness<Named> {
-    const song = this.#library.song(entry.id);
+    const library = this.#library;
+    const song = library.song(entry.id) ?? library.recordings.twinsOf(entry).find(({ exists }) => exists);
     if (song !== entry) this.hasMetLooseWitness = true;
 
     const artists = song ? [...song.artists, ...song.albumArtists].map(({ of }) => this.#consult(of)) : [];

@@ -9,6 +9,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MarkIndex } from '../../../peer/user-data/mark-index.ts';
 import { firstMark, MARK, MARK_KEYS, type MarkedThing } from '../../../peer/user-data/mark-records.ts';
 import { formerIdsOf } from '../../../storage/library/former-ids/ids-before-retags.ts';
+import { splitAs } from '../../../storage/library/manual-grouping.ts';
 import { witnessesOf } from '../../../storage/library/references.ts';
 import { withHistoryInHouse } from '../../../storage/scanner/history.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
@@ -368,6 +369,20 @@ t.test("a mark that makes way for another doesn't take in the songs that have jo
   here.put(retagged([...REEDS, ...TIDES], { artist: 'Uma Roy', albumArtist: 'Uma Roy' }));
   t.ok(here.isMarked(here.artistOf(REEDS)));
   t.notOk(here.isMarked(here.artistOf(KITES)));
+});
+
+t.test('a renamed artist keeps their marks when an album that was split off is ripped again', async (t) => {
+  const here = house(t, REEDS);
+  await here.mark(here.artistOf(REEDS));
+  const renamed = retagged(REEDS, { artist: 'Ida Wren', albumArtist: 'Ida Wren' });
+  here.put([...renamed, ...TIDES]);
+  const splits = REEDS.map(({ song }) => [song, splitAs('Mono')] as const);
+  await here.after(here.people.corrections.group(ANNA, 'edition', splits));
+
+  const flacs = albumNamed('Reeds', { artist: 'Ida Wren', codec: 'flac', folder: 'FLAC' });
+  here.put([...renamed.map(deleted), ...flacs]);
+  t.ok(here.isMarked(here.artistOf(flacs)));
+  t.notOk(here.isMarked(here.artistOf(TIDES)));
 });
 
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {

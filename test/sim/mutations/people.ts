@@ -15,6 +15,12 @@ export const PEOPLE: readonly Mutation[] = [
     trace: { file: 'user-data/privacy-choices', claim: 'the stricter of two choices made apart wins' },
   },
   {
+    name: 'marks-without-songs',
+    why: 'New marks store no songs, so they are lost with a name, or pass to other music that takes it.',
+    patches: [{ file: 'peer/user-data/marks.ts', find: 'witnessesOf(library, thing.id)', replace: 'undefined' }],
+    trace: { file: 'user-data/random-marks', claim: 'a mark stays on the music that was marked' },
+  },
+  {
     name: 'late-place-always-wins',
     why: 'A phone that returns home replaces a later place in a book with its own.',
     patches: [

@@ -1,0 +1,149 @@
+// Says which marks an album, book or artist may show. It knows which songs a person saw when they marked something, and
+// which songs are shown together now. It imports nothing, and knows no ids, files or tags, except for NAME below.
+//
+// The rule: a mark stays on the music that was marked, and reaches no other. So it must be on whatever has most of the
+// marked songs, and on each part of an album that has just been split by hand. These are all the allowances:
+//
+// FEW SONGS   Something that has half of the marked songs, or consists half of them, may have the mark or not. It could
+//             be a part of the marked music, or misfiled songs. With fewer it must not. That includes a part
+//             that was split off by hand, if it is a single song, or the album had more than a mark can store.
+// DIVIDED     If such a part has the mark, the one with most songs needn't. Retagging some songs may mean that they were
+//             misfiled or that a rename is unfinished, and splitting a merged album may be an undo.
+// SEVERAL     Something with several marks of one kind may show any of them. Of two choices that were made apart, either
+//             may win. Nobody has chosen among them, but the computers must agree once they meet.
+// TWO PLACES  While a song is shown in two places, as when a computer has heard half of a move, or it is by one artist
+//             on another's album, either place may have its mark or not. The audio can't tell them apart.
+// NAME        A mark may go by its name once half of its songs are missing: an artist's when they are deleted, because an
+//             artist can release more, and an album's in a house that never had them, where any rip may be the one. An
+//             artist of the marked name may also keep the mark while they have any of its songs, or if those were
+//             shared with another artist. If other music is marked under that name, the mark takes its artist's new name.
+// NEW AUDIO   Music that is both renamed and ripped again while the computers are apart counts as missing. It may share
+//             neither audio nor tags with what the other computer knows.
+// RETURN      Deleted music that comes back may have lost its marks, if other music had its name meanwhile, or if it is
+//             on an album with other songs now, like a compilation.
+// ONE NAME    If computers that are apart use one name for different music, and a choice is made under that name, the
+//             other music may lose its mark. This is a limit of the product, which stores one mark for each name.
+//
+// A backup saves what is shown, so it counts as marking that again, with any songs that have joined since.
+
+/** One piece of audio, in whichever files and rips. */
+export type Song = string;
+type Songs = ReadonlySet<Song>;
+
+/** An album, book or artist, as a computer shows it. */
+export interface Shown {
+  readonly songs: Songs;
+  /** Whether another album or artist has some of these songs too. */
+  readonly sharesSongs: boolean;
+  readonly isArtist: boolean;
+  /** Its name, and then those under which its songs were shown before. */
+  readonly names: readonly [string, ...string[]];
+}
+
+/** A person gave or removed a mark. */
+export interface Choice {
+  readonly on: Shown;
+  /** Undefined for a removal. */
+  readonly value: number | undefined;
+  /** Whether it showed a mark of this kind already. */
+  readonly hadMark: boolean;
+  /** Whether it was a part of an album that had just been split by hand. */
+  readonly isPart: boolean;
+  /** The earlier choices that had reached that computer. */
+  readonly knew: ReadonlySet<Choice>;
+}
+
+/** A person split an album by hand. */
+export interface Split {
+  readonly whole: Songs;
+  readonly parts: readonly Songs[];
+}
+
+/** What has happened to one kind of mark, as far as one computer can know. */
+export interface Facts {
+  readonly choices: readonly Choice[];
+  readonly splits: readonly Split[];
+  /** For artists, the songs that aren't shown. For albums, those that this house has never had. */
+  readonly missing: Songs;
+  /** The songs that NEW AUDIO or RETURN applies to. */
+  readonly untraceable: Songs;
+  /** Everything that shows a mark now. */
+  readonly marked: readonly Shown[];
+}
+
+const SONGS_IN_MARK = 16;
+
+export const areSame = (a: Songs, b: Songs): boolean => a.size === b.size && a.isSubsetOf(b);
+
+/** @param left here and below, the marked songs that later choices haven't taken over */
+const hasMost = (songs: Songs, { on }: Choice, left: Songs): boolean =>
+  2 * left.intersection(songs).size > on.songs.size;
+
+function mayHave(shown: Shown, { on }: Choice, left: Songs, { missing, choices }: Facts): boolean {
+  const held = left.intersection(shown.songs).size;
+  // NAME
+  const [name] = on.names;
+  const hasMadeWay = choices.some((other) => other.on.names[0] === name && other.on.songs.isDisjointFrom(on.songs));
+  if (on.isArtist && held > 0 && (name === shown.names[0] || hasMadeWay)) return true;
+  if (on.isArtist && on.sharesSongs && shown.names.includes(name)) return true;
+  const hasName = shown.names.includes(name) || (on.isArtist && hasMadeWay);
+  if (hasName && 2 * left.intersection(missing).size >= on.songs.size) return true;
+  // TWO PLACES
+  if (held > 0 && (on.sharesSongs || shown.sharesSongs)) return true;
+  // FEW SONGS
+  return 2 * held >= Math.min(on.songs.size, shown.songs.size);
+}
+
+function mustHave(shown: Shown, mark: Choice, left: Songs, facts: Facts): boolean {
+  const { splits, marked } = facts;
+  // TWO PLACES
+  if (mark.on.sharesSongs || shown.sharesSongs) return false;
+
+  const isPartOf = ({ whole, parts }: Split): boolean =>
+    areSame(whole, mark.on.songs) && parts.some((part) => areSame(part, shown.songs));
+  // FEW SONGS
+  const isLargeEnough = shown.songs.size > 1 && mark.on.songs.size <= SONGS_IN_MARK;
+  if (isLargeEnough && shown.songs.isSubsetOf(left) && splits.some(isPartOf)) return true;
+  // DIVIDED
+  return (
+    hasMost(shown.songs, mark, left) &&
+    !marked.some((other) => other !== shown && mayHave(other, mark, mark.on.songs, facts))
+  );
+}
+
+/** The marked songs that later choices have certainly left alone, and those that they may have. */
+function songsLeftOf(mark: Choice, facts: Facts): { certain: Songs; possible: Songs } {
+  let certain = mark.on.songs.difference(facts.untraceable);
+  let possible = mark.on.songs;
+  for (const other of facts.choices) {
+    if (other === mark || mark.knew.has(other) || !mayHave(other.on, mark, possible, facts)) continue;
+
+    // SEVERAL
+    const hasReplaced =
+      other.knew.has(mark) && other.hadMark && mustHave(other.on, mark, certain, { ...facts, marked: [] });
+    if (hasReplaced) possible = possible.difference(other.on.songs);
+    // DIVIDED
+    certain = other.knew.has(mark) && (other.isPart || !other.hadMark) ? certain.difference(other.on.songs) : new Set();
+  }
+  return { certain, possible };
+}
+
+// ONE NAME
+function mayBeOverwritten({ songs, names }: Shown, { choices }: Facts): boolean {
+  const wasMadeApart = (one: Choice): boolean =>
+    choices.some((other) => other !== one && !other.knew.has(one) && !one.knew.has(other));
+  return choices.some(
+    (one) => names.includes(one.on.names[0]) && one.on.songs.isDisjointFrom(songs) && wasMadeApart(one),
+  );
+}
+
+/** The values that may be shown, with undefined for no mark. */
+export function allowedValues(shown: Shown, facts: Facts): ReadonlySet<number | undefined> {
+  const allowed = new Set<number | undefined>([undefined]);
+  for (const mark of facts.choices.filter(({ value }) => value !== undefined)) {
+    const { certain, possible } = songsLeftOf(mark, facts);
+    if (mayHave(shown, mark, possible, facts)) allowed.add(mark.value);
+    if (mustHave(shown, mark, certain, facts) && !mayBeOverwritten(shown, facts)) allowed.delete(undefined);
+  }
+  return allowed;
+}

@@ -103,7 +103,7 @@ export class Browser {
     web.offline.respond = async (path: string) => (path.startsWith('/api/hidden') ? this.#hidden : undefined);
     web.offline.audio = new Map(ALL_SONGS.map(({ id }) => [id, {}]));
     web.downloaded.value = { songs: new Map(ALL_SONGS.map((song) => [song.id, song])), pages: new Map() };
-    web.machines.value = computers.map(({ name, url }) => ({ name, url }));
+    web.machines.value = computers.map(({ id, name, url }) => ({ id, name, url }));
     void web.listen();
 
     if (this.#isOnline && computers[0]?.isUp) await web.openSession();

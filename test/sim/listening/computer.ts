@@ -88,6 +88,10 @@ export class Computer {
     return this.isUp ? this : undefined;
   }
 
+  get others(): readonly Computer[] {
+    return this.#options.others();
+  }
+
   readonly houseNow = (): Millis => EPOCH_MS + this.#options.time.now;
 
   readonly #localDevices = (): DeviceId[] => [...this.#devices].map(({ id }) => id);

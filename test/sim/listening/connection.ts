@@ -79,7 +79,7 @@ export class Connection {
   }
 
   #machines(first: Computer): object {
-    const all = [...new Set([first, ...this.#options.computers])];
+    const all = [first, ...first.others];
     return { pass: null, machines: all.map(({ id, name, url }) => ({ id, name, url })) };
   }
 

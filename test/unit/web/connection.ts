@@ -192,10 +192,11 @@ const MACHINES = '/api/machines';
 
 /** A computer of this network at the page's own address. */
 const computer =
-  (id: string, session: object = { networkTags: ['home'] }): Network =>
+  (id: string, session: object = { networkTags: ['home'] }, others = ['b']): Network =>
   async (url) => {
     if (url.endsWith(SESSION)) return Response.json({ open: true, ...session });
-    return url === MACHINES ? Response.json({ machines: [{ id, name: id, url: 'http://a' }] }) : new Response(id);
+    const machines = [{ id, name: id, url: 'http://a' }, ...others.map((id) => ({ id, url: `http://${id}` }))];
+    return url === MACHINES ? Response.json({ machines }) : new Response(id);
   };
 
 /** Opens a page whose computer `a` has gone off, so that it uses `b`. */
@@ -260,6 +261,16 @@ t.test("a page doesn't return to another computer that has taken its address", a
   own.network = computer('c');
   await pass(60_000);
   t.same([used, page.web.ownAddressState.value], [['a', 'b'], 'online']);
+  own.network = computer('a');
+  await pass(30_000);
+  t.same(used, ['a', 'b', 'a']);
+});
+
+t.test('a page only returns to its computer once that has found the one in use', async (t) => {
+  const { own, used } = await openAfterFailover(t);
+  own.network = computer('a', undefined, []);
+  await pass(60_000);
+  t.same(used, ['a', 'b']);
   own.network = computer('a');
   await pass(30_000);
   t.same(used, ['a', 'b', 'a']);

@@ -61,9 +61,14 @@ export class Connection {
     this.#probe = probe;
   }
 
+  /** The time since a computer last responded. */
+  get silentMs(): number {
+    return Date.now() - this.#heardAt;
+  }
+
   /** Whether nothing has been heard for so long that the device has probably been asleep. */
   get hasSlept(): boolean {
-    return Date.now() - this.#heardAt > ASLEEP_MS;
+    return this.silentMs > ASLEEP_MS;
   }
 
   /** Notes a response from a computer, however late. */

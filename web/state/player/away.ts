@@ -6,6 +6,7 @@ import { SLEEP_MINUTES_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
+import { connection } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess } from '../../api/session.ts';
@@ -73,6 +74,12 @@ function record({ devices: _devices, ...update }: Update): void {
   saveInBrowser();
 }
 
+/** A book that another device was playing may have stopped when the computers fell silent, and no word may be missed. */
+function lastKnownSeconds(): number {
+  const isInDoubt = isPlaying.peek() && isInResumable() && !connection.hasSlept;
+  return engine.position - (isInDoubt ? (now.speed.peek() * connection.silentMs) / 1000 : 0);
+}
+
 /** Detaches from the peers, and takes over the updates that may not have reached them. */
 function leave(): void {
   if (queueSync.isDetached) return;
@@ -93,7 +100,7 @@ function leave(): void {
   now.quietly(() => {
     if (wasRemote && now.state.peek() !== 'idle') {
       const pressedAtMs = updates.findLast(({ positionMs }) => positionMs !== undefined)?.positionMs;
-      now.showPosition(pressedAtMs === undefined ? engine.position : pressedAtMs / 1000);
+      now.showPosition(pressedAtMs === undefined ? lastKnownSeconds() : pressedAtMs / 1000);
       engine.stop();
     }
     activeDevices.value = [device];

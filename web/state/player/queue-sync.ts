@@ -12,7 +12,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
-import { confirmPlaces } from './bookmarks.ts';
+import { confirmPlaces, isResumable } from './bookmarks.ts';
 import { Handoff } from './handoff.ts';
 import {
   correctionReport,
@@ -100,6 +100,10 @@ export class QueueSync {
       if (!hasAccess.value) return;
       if (this.#updates.isEmpty) this.#refresh();
       else void this.#updates.send();
+    });
+    // A book may have been cut into other files, and its place is then kept in those.
+    changes.catalog.subscribe(() => {
+      if (this.confirmed?.song && isResumable(this.confirmed.song)) this.#refresh();
     });
   }
 

@@ -52,8 +52,10 @@ export async function saveInApp(scene: Scene, song: Song, positionMs: number): P
   const work = workOf(song)!;
   const files = work.cuts.find((cut) => cut.includes(song))!;
   const who = profileNamed(appUser);
-  const isQueue = random() < 0.5;
-  sayInApp(scene, `saves ${isQueue ? 'its queue' : 'a bookmark'} at ${clockText(positionMs)} of ${song.title}`);
+  const where = `at ${clockText(positionMs)} of ${song.title}`;
+  // Apps repeat their queue whenever they open, so one that was sent before chooses nothing.
+  const isQueue = random() < 0.5 && !house.story.some((line) => line.endsWith(`its queue ${where}`));
+  sayInApp(scene, `saves ${isQueue ? 'its queue' : 'a bookmark'} ${where}`);
 
   const queue = { songs: files.map(({ id }) => id), index: files.indexOf(song), positionMs, playing: false };
   const place = { recording: recordingOf(song.id, library)!, positionMs };

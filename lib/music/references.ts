@@ -42,7 +42,7 @@ export interface Music<S extends Subject> {
   /** The subject that has this id now. */
   subject(id: string): S | undefined;
   /** The subjects that the id alone leads to: the one that has it now, or else those that had it. */
-  heirsOf(id: string, atMs?: number): readonly S[];
+  subjectsUnder(id: string, atMs?: number): readonly S[];
   /** Undefined for a song that the library has no record of. @param id that of the reference */
   witness(song: SongId, id: string): Witness<S> | undefined;
   trackCountOf(subject: S): number;
@@ -84,7 +84,7 @@ export function resolveReference<S extends Subject>(reference: Reference, music:
   // The songs of a forgotten computer, or of another house's backup, leave only the id to go by.
   if (!isMost(known.length, witnesses.songs.length)) return heirsWithoutStrays(reference, music);
 
-  const heirs = music.heirsOf(id, reference.atMs);
+  const heirs = music.subjectsUnder(id, reference.atMs);
   if (isArtist) return heirs.filter((heir) => continuesArtist(heir, known, witnesses, music));
 
   const supports = (witness: Witness<S>, heir: S): boolean =>
@@ -129,7 +129,7 @@ function albumsWith<S extends Subject>(known: readonly Witness<S>[], witnesses: 
     if (isMost(count, songs.length)) return true;
     if (!isMost((count * total) / songs.length, music.trackCountOf(album))) return false;
     // One witness may be a misfiled song, so the id has to agree.
-    return count > 1 || album.id === id || (!areMostDeleted && music.heirsOf(id).includes(album));
+    return count > 1 || album.id === id || (!areMostDeleted && music.subjectsUnder(id).includes(album));
   };
 
   const albums = [...groupBy(known, ({ album }) => album)];
@@ -146,5 +146,5 @@ function isRenamed<S extends Subject>(subject: S, former: string, music: Music<S
 function heirsWithoutStrays<S extends Subject>({ id, atMs }: Reference, music: Music<S>): readonly S[] {
   const hasOnlyStray = (heir: S): boolean =>
     heir.id !== id && music.tracksFrom(heir, id) === 1 && music.trackCountOf(heir) > 1;
-  return music.heirsOf(id, atMs).filter((heir) => !hasOnlyStray(heir));
+  return music.subjectsUnder(id, atMs).filter((heir) => !hasOnlyStray(heir));
 }

@@ -49,7 +49,7 @@ export function resolutionOf(library: Library, reference: Reference): Resolution
   const music = new LibraryMusic(library, reference);
   const subjects = resolveReference(reference, music);
   // Without subjects, it matters whether the id opens other music.
-  if (subjects.length === 0) music.heirsOf(reference.id);
+  if (subjects.length === 0) music.subjectsUnder(reference.id);
   return { subjects, dependsOn: music.consulted.map(({ id }) => id), dependsOnAll: music.hasMetLooseWitness };
 }
 
@@ -121,7 +121,7 @@ class LibraryMusic implements Music<Named> {
     return id === this.#id ? this.#named : this.#library.withCurrentId(id);
   }
 
-  heirsOf(id: string, atMs?: number): readonly Named[] {
+  subjectsUnder(id: string, atMs?: number): readonly Named[] {
     const library = this.#library;
     if (!this.subject(id)) for (const claimant of library.claimantsOf(id)) this.#consult(claimant);
     return id.startsWith('al-') ? library.albumsUnder(id, atMs) : [library.artist(id) ?? []].flat();

@@ -2,6 +2,8 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
+import { keyOf } from '../../../lib/music/fold.ts';
+import { groupedBySeries } from '../../../lib/music/series-order.ts';
 import type { Core } from '../../core/core.ts';
 import { searchNames } from '../../library/folders/search-results.ts';
 import type { LibraryScope } from '../../library/libraries.ts';
@@ -14,6 +16,8 @@ const SEARCH_LIMIT_DEFAULT = 50;
 
 /** Albums, artists, genres and playlists to show above the songs of a search: as many as fit there. */
 const GROUP = { limit: 6, offset: 0 };
+/** More books than a series has. */
+const SERIES_BOOKS_MAX = 100;
 
 async function groupsOf(
   core: Core,
@@ -26,15 +30,23 @@ async function groupsOf(
   const { library } = await core.session();
   const group = { ...GROUP, libraries };
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
+  const byName = { words, respell: true, order: 'name', seed: 0, ...group } as const;
   const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
-    library.albums({ words, respell: true, order: 'name', seed: 0, ...group }),
+    library.albums(byName),
     years && library.albums({ words: '', years, order: 'newest', seed: 0, ...group }),
     library.artists(words, { respell: true, songCovers: true, ...group }),
     library.genres(words, group),
     playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);
+
+  // The first books of a series may come last by name. A book with exactly this name stays in the results.
+  const mayCutSeries = named.albums.length === GROUP.limit && named.albums.some(({ series }) => series);
+  const matches = mayCutSeries ? await library.albums({ ...byName, limit: SERIES_BOOKS_MAX }) : named;
+  const exact = named.albums.filter(({ name }) => keyOf(name) === keyOf(words));
+  const ordered = [...exact, ...groupedBySeries(matches.albums).flat()];
+
   // An album called "1989" comes before the albums released in 1989.
-  const albums = new Map([...named.albums, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));
+  const albums = new Map([...ordered, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));
   return { albums: [...albums.values()].slice(0, GROUP.limit), artists, genres, playlists };
 }
 

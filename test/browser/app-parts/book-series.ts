@@ -32,6 +32,9 @@ appTest('a series is in its order on every page, and a box names its discs', asy
   await page.locator('.by a').click();
   await becomes('main section :is(h2, h3)', ['Tidewater', ...SERIES, 'Other books', 'Dunes']);
 
+  await page.evaluate(navigateTo('/search?q=tidewater'));
+  await becomes('.found-albums b', SERIES);
+
   await page.evaluate(navigateTo(`/albums/${song?.albumId}`));
   for (const heading of ['Disc 1 · First Voyage', 'Disc 2 · Harbour Nights', 'Disc 3'])
     await page.getByText(heading, { exact: true }).waitFor();

@@ -3,6 +3,7 @@ import t from 'tap';
 import { fill } from '../../fixtures/backups/backup-disks.ts';
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { seriesShelf } from '../../fixtures/music/series-shelf.ts';
+import { id3File } from '../../fixtures/music/tagged-files.ts';
 import { webModules } from '../../fixtures/parts/web-module.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
@@ -31,9 +32,9 @@ t.test('a book has its series and narrators, and music apps get them as contribu
 
 t.test('Search finds songs and albums by series, narrator and disc title, but not by a mere label', async (t) => {
   const { albums: all } = await anna.get('albums');
-  const series = ['Bore', 'Ebb', 'Neap', 'Wake'];
+  const series = ['Wake', 'Ebb', 'Neap', 'Bore'];
   const cases: [query: string, songs: string[], albums: string[]][] = [
-    ['tidewater', series, series],
+    ['tidewater', series.toSorted(), series],
     ['nell ash', ['Wake'], ['Wake']],
     ['rob birch', ['Ebb'], ['Ebb']],
     ['harbour nights', ['Song Y'], ['Box']],
@@ -43,9 +44,24 @@ t.test('Search finds songs and albums by series, narrator and disc title, but no
   for (const [query, songs, albums] of cases) {
     const found = await anna.get(`search?groups=true&q=${encodeURIComponent(query)}`);
     t.strictSame([namesOf(found.songs).sort(), namesOf(found.albums)], [songs, albums], query);
-    t.strictSame(namesOf(web.named(all, query)).sort(), albums, `${query}, among downloads`);
+    t.strictSame(namesOf(web.named(all, query)).sort(), albums.toSorted(), `${query}, among downloads`);
   }
   t.strictSame(namesOf((await anna.get('search?groups=true&q=tidewtaer')).albums), series, 'despite a typo');
+});
+
+t.test('Search starts a long series at its first book, and keeps a book with exactly that name', async (t) => {
+  const titles = ['Zinc', 'Yew', 'Wren', 'Vale', 'Urn', 'Tor', 'Sedge', 'Moor'];
+  const other = await home(t);
+  for (const [i, title] of titles.entries()) {
+    const tags = { TIT2: title, TALB: title, TPE1: 'Ona Quill', MVNM: 'Moorland', MVIN: String(i + 1) };
+    await fill(other.music, { [`Audiobooks/${title}/${title}.mp3`]: await id3File(4, tags, 300 + 50 * i) });
+  }
+  const listener = new Listener((await settledPeer(t, other)).httpUrl, other);
+  for (const title of titles) await listener.album(title, 1, 'mp3');
+
+  const found = async (query: string) => namesOf((await listener.get(`search?groups=true&q=${query}`)).albums);
+  t.strictSame(await found('moorland'), titles.slice(0, 6));
+  t.strictSame(await found('moor'), ['Moor', ...titles.slice(0, 5)]);
 });
 
 t.test('Books lists a series together in its order, and podcasts apart', async (t) => {

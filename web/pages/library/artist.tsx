@@ -31,7 +31,7 @@ import { AlbumLink } from '../../widgets/song-list/links.tsx';
 import { profile } from '../../api/session.ts';
 import { ArtistPicture, coverOf } from '../../widgets/library/artist-tile.tsx';
 import { isSingleOrEp } from './releases.ts';
-import { groupedBySeries } from './series-order.ts';
+import { groupedBySeries } from '../../../lib/music/series-order.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { headingClass } from '../../components/names.ts';
 

@@ -9,7 +9,7 @@ import { books as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { extentOf } from './album-facts.tsx';
-import { groupedBySeries, seriesKeyOf } from './series-order.ts';
+import { groupedBySeries, seriesKeyOf } from '../../../lib/music/series-order.ts';
 
 /** A link to the books that a search for a name finds. */
 const BooksLink = ({ name }: { readonly name: string }): VNode => (

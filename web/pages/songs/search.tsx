@@ -1,6 +1,7 @@
 // The search page, which updates as the user types.
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
+import { groupedBySeries } from '../../../lib/music/series-order.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { inAllLibraries } from '../../state/library/all-libraries.ts';
 import { playInItsBook } from '../../widgets/library/album-play.ts';
@@ -139,7 +140,8 @@ function Results({ found, lists, decade, query }: ResultsProps) {
         <section class="found-albums">
           <h2>{common.albumsPage}</h2>
           <ul>
-            {albums
+            {groupedBySeries(albums)
+              .flat()
               .map((album) => ({ ...album, artist: withVersion(album, album.artist), note: readBy(album) }))
               .map(({ id, name, artist, note, cover }) => (
                 <li key={id}>

@@ -118,6 +118,9 @@ const queueProperties = {
 
 const optionalQueueProperties = {
   speed: number({ description: 'The speed at which the position advances; 1 unless one device is playing a book' }),
+  chosenSpeed: number({
+    description: 'The speed that the book is set to, even while no device is playing it. Absent if that is 1.',
+  }),
   renewedAtMs: {
     ...nullable(number()),
     description:

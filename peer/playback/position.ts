@@ -22,12 +22,16 @@ const LOST_MS: Millis = 30_000;
 /** A station has no next song to report, so a computer that sees its device resets the position at this interval. */
 export const STATION_RENEWAL_MS: Millis = 5 * 60_000;
 
+/** The speed that a queue is set to. Network speakers can't change theirs. */
+export function chosenSpeedOf({ sounding }: Pick<QueueState, 'sounding'>): number {
+  const { devices = [], speed = NORMAL_SPEED } = sounding ?? {};
+  return devices.some(isNetworkSpeakerId) ? NORMAL_SPEED : speed;
+}
+
 /** The speed at which a queue plays. The listener's choice needs a device that knows of it, and only devices that renew
- *  the position (store it every minute) do. Several rooms couldn't stay in sync at another speed, and network speakers
- *  can't change theirs. */
+ *  the position (store it every minute) do. Several rooms couldn't stay in sync at another speed. */
 export function speedOf({ sounding }: Pick<QueueState, 'sounding'>): number {
-  const { devices = [], isRenewed, speed = NORMAL_SPEED } = sounding ?? {};
-  return isRenewed && devices.length === 1 && !devices.some(isNetworkSpeakerId) ? speed : NORMAL_SPEED;
+  return sounding?.isRenewed && sounding.devices.length === 1 ? chosenSpeedOf({ sounding }) : NORMAL_SPEED;
 }
 
 /** The time on the shared clock after which a queue that isn't renewed again counts as paused. */

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../lib/api/playback.ts';
 import { contentId } from '../../lib/ids.ts';
 import { playableIn } from '../../lib/playback/next.ts';
+import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import type { SongLookup } from '../library/song-lookup.ts';
 import { visibleReason } from '../recommendations/words.ts';
 import { NO_SOURCE, type QueueEntry, type Sleep, type Source } from '../user-data/queues/queue.ts';
 import type { Viewer } from '../user-data/viewer.ts';
-import { speedOf } from './position.ts';
+import { chosenSpeedOf, speedOf } from './position.ts';
 import type { HouseQueue } from './remote.ts';
 import { countAdded } from '../../lib/music/queue-edits.ts';
 
@@ -30,6 +31,7 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
     const current = entries[place.index];
     const [song = null] = current ? await library.songs.getPlayable([current.song]) : [];
     const speed = speedOf(queue);
+    const chosenSpeed = chosenSpeedOf(queue);
 
     return {
       person,
@@ -43,6 +45,7 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
       placeAtMs: now + (Math.round(place.positionMs) - place.positionMs) / speed,
       playing: place.playing,
       speed,
+      ...(chosenSpeed !== NORMAL_SPEED && { chosenSpeed }),
       ...(isResumable && { renewedAtMs: sounding?.isRenewed ? sounding.placeAt : null }),
       repeat: sounding?.repeat ?? 'off',
       sleep: sleep ? sleepJson(sleep) : null,

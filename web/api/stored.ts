@@ -4,7 +4,7 @@
 type Place = 'localStorage' | 'sessionStorage';
 
 /** The values that tell what a person listens to, looks for or has uploaded. */
-const PERSONAL = ['bookmarks', 'place', 'playlist', 'searches', 'trips', 'uploads', 'whole-queue'];
+const PERSONAL = ['book-speeds', 'bookmarks', 'place', 'playlist', 'searches', 'trips', 'uploads', 'whole-queue'];
 
 let hasLoggedOut = false;
 

@@ -36,6 +36,13 @@ function end(): void {
   if (next !== undefined) showToast(next);
 }
 
+/** Ends the toast that has this undo action, if it is still shown. */
+export function hideToast(undo: () => unknown): void {
+  if (toast.peek()?.undo !== undo) return;
+  clearTimeout(timer);
+  end();
+}
+
 /** Shows a toast that the user didn't trigger. It waits its turn, because the current one may be the only way to
  *  undo something. */
 export function queueToast(text: Message): void {

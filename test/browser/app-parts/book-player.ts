@@ -91,9 +91,9 @@ appTest('a book in one file', async (t, watch) => {
     await book.seekTo(page, 900);
     await book.seekTo(page, 1_200);
     await bookmarkBecomes(1_200);
-    await page.getByText(words.jumpedFrom('0:00')).waitFor();
+    await page.getByText(words.jumpedFrom('0:00', ONE_FILE_BOOK)).waitFor();
     late.resolve();
-    await page.getByText(words.jumpedFrom('3:20')).waitFor();
+    await page.getByText(words.jumpedFrom('3:20', ONE_FILE_BOOK)).waitFor();
     await undo(page);
     t.equal(await secondOf(page), 200);
     await bookmarkBecomes(200);
@@ -188,7 +188,7 @@ appTest('a book in one file', async (t, watch) => {
     await peer.stop();
     await book.playAlbum(page);
     await book.showsChapter(page, 'The Harbour');
-    await book.elementPlaysAt(page, 2);
+    await book.elementPlaysAt(page, 1.5);
     await book.press(page, words.next);
     await book.showsChapter(page, 'Open Water');
     await book.chooseSpeed(page, 0.75);

@@ -59,6 +59,9 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}, 
   const listenElsewhere = (positionMs: number) =>
     remote.savePlaces(anna, { places: [{ song: song('one'), positionMs }] });
   for (const positionMs of earlierMs) await listenElsewhere(positionMs);
+  // The book isn't the last thing that was heard, if the page goes on with a DJ set.
+  if (earlierMs.length > 0 && songs[0] === DJ_SET)
+    await remote.savePlaces(anna, { places: [{ song: song('set'), positionMs: 100_000 }] });
   agoMs = 0;
 
   const web = await openPage(t, async ({ method, path, body }) => {
@@ -68,6 +71,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}, 
     const all = await queues();
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/time') return Response.json({ houseMs: clock.now, steadyMs: clock.now });
+    if (path.startsWith('/api/songs/')) return Response.json(SONGS.get(path.slice('/api/songs/'.length)) ?? {});
     if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
     if (path === '/api/bookmarks' && method === 'POST') {
       await remote.savePlaces(anna, body);
@@ -193,8 +197,87 @@ t.test('a jump from before the page was opened offers no Undo, even if the book 
   await web.syncBookmarks();
   web.undoToast();
   await pass();
-  t.match(web.latestBookmark.value, { resumeMs: 2_005_000, jump: { positionMs: 31_000, isLong: true } });
+  t.match(web.latestBookmarks.value[0], { resumeMs: 2_005_000, jump: { positionMs: 31_000, isLong: true } });
 });
+
+t.test('an earlier jump is not offered when its book is continued after another', async (t) => {
+  const { web, place } = await playing(t, [DJ_SET], { seconds: 100 }, [31_000, 2_000_000]);
+  web.playSongs(BOOK);
+  await pass(2_000);
+  web.toggle();
+  await pass();
+  web.undoToast();
+  t.equal(place(), 'one 2002');
+});
+
+for (const isVisible of [true, false]) {
+  t.test(`the offer ends with a change of book while the page is ${isVisible ? 'visible' : 'hidden'}`, async (t) => {
+    const { web, place } = await playing(t, BOOK, { seconds: 100 });
+    web.isVisible.value = isVisible;
+    web.seek(2_000);
+    web.playSongs(MUSIC);
+    await pass();
+    web.toggle();
+    web.isVisible.value = true;
+    web.undoToast();
+    await pass();
+
+    web.playSongs(BOOK);
+    await pass();
+    web.undoToast();
+    t.equal(place(), 'one 2001');
+  });
+}
+
+for (const [when, listenedMs] of [
+  ['at once', 1_000],
+  ['after listening', 20_000],
+] as const) {
+  t.test(`an Undo that comes ${when} can be undone, again and again`, async (t) => {
+    const { web, place } = await playing(t, BOOK, { seconds: 1_000 });
+    web.isVisible.value = false;
+    web.playSongs(BOOK, { at: 2, seconds: 50 });
+    await pass(listenedMs);
+    web.toggle();
+    web.isVisible.value = true;
+
+    const landing = place();
+    for (const expected of ['one 1001', landing, 'one 1001']) {
+      web.undoToast();
+      t.equal(place(), expected);
+      await pass();
+    }
+  });
+}
+
+t.test('the same jump is offered again if it is made again', async (t) => {
+  const { web, place } = await playing(t, BOOK, { seconds: 1_000 });
+  web.toggle();
+  for (let times = 0; times < 2; times++) {
+    web.jumpToPlace({ entry: web.queue.value.entries[2], seconds: 50 });
+    await pass();
+    web.undoToast();
+    t.equal(place(), 'one 1001');
+    await pass(10_000);
+  }
+});
+
+for (const [name, placesMs, unseenMs] of [
+  ['has been listened on from', [2_000_000, 2_060_000], 0],
+  ['is an hour old', [2_000_000], HOUR_MS],
+] as const) {
+  t.test(`a jump that ${name} when the page hears of it offers no Undo`, async (t) => {
+    const { web, listenElsewhere } = await playing(t, [], {}, [31_000]);
+    for (const positionMs of placesMs) await listenElsewhere(positionMs);
+    mock.timers.setTime(Date.now() + unseenMs);
+    await web.syncBookmarks();
+    await pass();
+    web.undoToast();
+    await pass();
+    await web.syncBookmarks();
+    t.equal(web.latestBookmarks.value[0].resumeMs, placesMs.at(-1));
+  });
+}
 
 for (const [how, start] of Object.entries({
   'playing it': (web: Web) => web.playSongs(BOOK),

@@ -26,10 +26,10 @@ import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 
 const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
 
-/** The time left in a book that the listener is in the middle of, or else its whole length. */
+/** The listener's progress in a book, or its whole length if they haven't begun it. */
 function lengthOfBook({ songs }: Download): string {
   const { isBegun, leftMs } = progressInBook(songs);
-  if (isBegun && leftMs > 0) return common.timeLeft(listeningMs(leftMs));
+  if (isBegun) return leftMs > 0 ? common.timeLeft(listeningMs(leftMs, songs[0]?.albumId)) : common.finished;
   return common.length(songs.reduce((sum, song) => sum + song.durationMs, 0));
 }
 

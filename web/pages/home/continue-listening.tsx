@@ -6,7 +6,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { isAudiobook } from '../../state/player/bookmarks.ts';
+import { hasFinished, isAudiobook } from '../../state/player/bookmarks.ts';
 import { listeningMs, progressOf } from '../../state/library/book-progress.ts';
 import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { hasName, profile } from '../../api/session.ts';
@@ -126,12 +126,21 @@ function TimeLeft({ albumId }: { readonly albumId: string }) {
   return (
     <p class="go-on-left soft">
       {album && leftMs > 0 && <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
-      {album && (leftMs > 0 ? common.timeLeft(listeningMs(leftMs)) : common.finished)}
+      {album && (leftMs > 0 ? common.timeLeft(listeningMs(leftMs, albumId)) : common.finished)}
     </p>
   );
 }
 
-/** Renders nothing for somebody who has not played anything yet. */
+/** Whether a queue has stopped in a book that the listener has finished, which leaves nothing to pick up. */
+function useIsFinished(song: SongJson | null | undefined): boolean {
+  const id = song && isAudiobook(song) ? song.albumId : undefined;
+  const tracks = useQuery('GET /api/albums/:id', id ? { params: { id } } : null).value.value?.tracks;
+  if (!song || !isAudiobook(song)) return false;
+  // Until the book has loaded, its current file is the best guess.
+  return tracks ? progressOf(tracks).leftMs === 0 : hasFinished(song);
+}
+
+/** Renders nothing for somebody who has nothing to continue. */
 export function ContinueListening({ recent }: { readonly recent: readonly RecentSourceJson[] }) {
   const elsewhere = useComputed(latestElsewhere).value;
   const context = useSignal<Context>({ then: [] });
@@ -146,8 +155,10 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
     if (elsewhere) contextOf(elsewhere).then((found) => (context.value = found), console.warn);
   }, [elsewhere?.savedAtMs, elsewhere?.index]);
 
-  const there = elsewhere && stoppedElsewhere(elsewhere, context.value);
-  const here = isShown.current ? stoppedHere() : undefined;
+  const isFinishedThere = useIsFinished(elsewhere?.playing ? undefined : elsewhere?.song);
+  const isFinishedHere = useIsFinished(isPlaying.value || !isMine(shown.value) ? undefined : current.value);
+  const there = elsewhere && !isFinishedThere ? stoppedElsewhere(elsewhere, context.value) : undefined;
+  const here = isShown.current && !isFinishedHere ? stoppedHere() : undefined;
   // A playing queue takes priority over a paused one.
   const stopped = elsewhere?.playing && !isPlaying.value ? there : (here ?? there);
   if (stopped === undefined) return null;

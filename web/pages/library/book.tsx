@@ -32,7 +32,7 @@ export function Book({ album, tracks, children }: AlbumPageJson & { readonly chi
       {isBegun && (
         <p class="book-progress line">
           {leftMs === 0 ? <Icon name="check" /> : <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
-          <span>{leftMs === 0 ? common.finished : common.timeLeft(listeningMs(leftMs))}</span>
+          <span>{leftMs === 0 ? common.finished : common.timeLeft(listeningMs(leftMs, album.id))}</span>
           <span class="soft cut" dir="auto">
             {place?.title}
           </span>

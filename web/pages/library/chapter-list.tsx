@@ -48,7 +48,11 @@ function detailOf({ song, durationMs, heardMs, isFinished }: Chapter, { areEpiso
   const texts = [
     isSongOutOfReach(song) && common.notDownloaded,
     areEpisodes && song.date && calendarDay(song.date),
-    isFinished ? common.finished : isBegun ? common.timeLeft(listeningMs(leftMs)) : common.length(durationMs),
+    isFinished
+      ? common.finished
+      : isBegun
+        ? common.timeLeft(listeningMs(leftMs, song.albumId))
+        : common.length(durationMs),
   ];
 
   return (

@@ -8,7 +8,7 @@ import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { isAudiobook, progressIn, toRecording } from '../player/bookmarks.ts';
 import { current, isPlaying, position } from '../player/now.ts';
 import { isMine, shown } from '../player/shared-queue.ts';
-import { bookSpeed } from '../player/speed.ts';
+import { bookIdOf, bookSpeed, speedOfBook } from '../player/speed.ts';
 
 export interface BookProgress extends SavedProgress {
   /** Whether the part to continue with is the one in the player. */
@@ -20,8 +20,11 @@ export const isBook = (songs: readonly SongJson[]): boolean => songs.length > 0 
 export const onlyBooks = (albums: readonly AlbumJson[]): AlbumJson[] =>
   albums.filter(({ genres }) => genres.some(isAudiobookGenre));
 
-/** The time that it takes to hear this much of a book. Every time left is shown at the listener's speed. */
-export const listeningMs = (ms: number): number => ms / bookSpeed.value;
+const loadedBook = computed(() => (current.value && isMine(shown.value) ? bookIdOf(current.value) : undefined));
+
+/** The time that it takes to hear this much of a book. Every time left is shown at the book's speed. */
+export const listeningMs = (ms: number, albumId: string | null | undefined): number =>
+  ms / (albumId === loadedBook.value ? bookSpeed.value : speedOfBook(albumId ?? ''));
 
 /** Pages follow whole seconds. The start of a chapter still counts as that chapter when it is rounded down. */
 const playedMs = computed(() => Math.round(position.value) * 1000);

@@ -27,6 +27,7 @@ import { keptPlace, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
 import { isPlace, type Update } from './queue-updates.ts';
 import { activeDevices, isMine, isSame, type Owner, ownQueue, playsHere, queues, shown } from './shared-queue.ts';
+import { restoreSpeed } from './speed.ts';
 import { followList, rememberList, withWholeList } from './whole-list.ts';
 
 const { current, engine, isPlaying, queue, repeat, sleep } = now;
@@ -181,6 +182,7 @@ export function restorePlace(): void {
 
   unsent.value = kept.unsent;
   queue.value = kept.queue;
+  restoreSpeed(current.peek());
   repeat.value = kept.repeat ?? 'off';
   sleep.value = kept.sleep && (kept.sleep.atMs ?? Infinity) > networkNow() ? kept.sleep : null;
 

@@ -49,7 +49,7 @@ const byId = <T extends Entry>(all: readonly T[]): ReadonlyMap<string, T> =>
 
 const bookmarks = computed(() => byId(own.value.all));
 const marks = computed(() => marksById(own.value.all, own.value.finished));
-export const latestBookmark = computed<KnownBookmark | undefined>(() => own.value.all[0]);
+export const latestBookmarks = computed<readonly KnownBookmark[]>(() => own.value.all);
 
 /** The places that were noted since the peers last had all of the queue's updates. */
 const unconfirmed = new Map<string, Place>();

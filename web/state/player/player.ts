@@ -35,7 +35,7 @@ import {
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { isMine, playsHere, shown, activeDevices } from './shared-queue.ts';
-import { queueSpeed, rememberSpeed, restoreSpeed } from './speed.ts';
+import { chooseSpeed, restoreSpeed } from './speed.ts';
 import { unlessInUse } from './takeover.ts';
 import { offerUndoOfJumps } from './undo-jump.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';
@@ -103,17 +103,14 @@ export function jumpToPlace({ entry, seconds }: PlaceInQueue): void {
   reportPosition({ isJump: true, isChosen: true });
 }
 
-offerUndoOfJumps(({ song, positionMs }, landedIn) => {
-  const { entries, index, before } = queue.peek();
-  const entryOf = (ids: readonly string[]) => entries.find((one) => isAmong(one.song, new Set(ids)));
-  const entry = entryOf([song]);
+offerUndoOfJumps(({ song, positionMs }, isLoaded) => {
+  if (!isLoaded) return savePlaces([{ song: song.id, positionMs }], [song]);
 
-  const landing = entryOf(landedIn)?.song;
-  const isInPlayer = isMine(shown.peek()) && landing !== undefined && landing.albumId === current.peek()?.albumId;
-  if (!isInPlayer) savePlaces([{ song, positionMs }], entry && [entry.song]).catch(showError);
-  else if (entry) jumpToPlace({ entry, seconds: positionMs / 1000 });
+  const { entries, index, before } = queue.peek();
+  const entry = entries.find((one) => isAmong(one.song, new Set([song.id])));
+  if (entry) return jumpToPlace({ entry, seconds: positionMs / 1000 });
   // The page only holds a part of a long queue.
-  else void queueSync.update({ index: before + index, song, positionMs });
+  return queueSync.update({ index: before + index, song: song.id, positionMs });
 });
 
 /** New music plays on the devices that the player shows. It plays on this one instead if each of those is offline, or
@@ -230,7 +227,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   quietly(() => {
     queueSync.showOwn();
     chooseDevices();
-    restoreSpeed();
+    restoreSpeed(current.peek());
     begin(seconds);
   });
 
@@ -339,8 +336,7 @@ export function setRepeat(wanted: queues.Repeat): void {
 
 /** Sets the speed of the book that is playing, and of the books that this browser starts later. */
 export function setSpeed(speed: number): void {
-  rememberSpeed(speed);
-  queueSpeed.value = speed;
+  chooseSpeed(speed, isMine(shown.peek()) ? current.peek() : undefined);
 
   void queueSync.update({ speed });
   // A remote control leaves the position to the device that is playing.

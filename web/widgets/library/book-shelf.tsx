@@ -26,7 +26,7 @@ export function BookTile({ book }: { readonly book: AlbumJson }): VNode {
     return <AlbumTile album={book} detail={detail || undefined} />;
   }
   return (
-    <AlbumTile album={book} detail={common.timeLeft(listeningMs(leftMs))}>
+    <AlbumTile album={book} detail={common.timeLeft(listeningMs(leftMs, book.id))}>
       <HeardBar leftMs={leftMs} durationMs={durationMs} />
     </AlbumTile>
   );

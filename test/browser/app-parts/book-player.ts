@@ -148,11 +148,14 @@ appTest('a book in one file', async (t, watch) => {
     // The page compares its clock with the computer's when playback starts, which must see the true time.
     await heardTo(page, (await secondOf(page)) + 2);
     const heard = await secondOf(page);
-    const time = await api.get('time');
-    const json = { ...time, steadyMs: time.steadyMs + 3_600_000 };
-    await page.route('**/api/time', (route) => route.fulfill({ json }), { times: 1 });
+    // Every answer is changed, since the page may still be timing the group that it has just left.
+    await page.route('**/api/time', async (route) => {
+      const time = await api.get('time');
+      await route.fulfill({ json: { ...time, steadyMs: time.steadyMs + 3_600_000 } });
+    });
     await moveWallClock();
     await queueBecomes('the queue is paused', ({ playing }) => !playing);
+    await page.unrouteAll({ behavior: 'wait' });
     await book.elementPlaysAt(page);
     // The computer's own clock hasn't moved, so it prefers the place that was stored a few seconds ago.
     await book.isNear(page, heard - 5);

@@ -5,6 +5,7 @@ import { addErrorReasons } from './error-text.ts';
 import { translate } from './language.ts';
 
 export const {
+  access,
   addDevices,
   alarms,
   albumPage,

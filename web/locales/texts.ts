@@ -3,7 +3,6 @@ import * as english from './en/first.ts';
 import { translate } from './language.ts';
 
 export const {
-  access,
   charts,
   common,
   devices,

@@ -1,5 +1,4 @@
 // The texts that the first screen needs.
-export * from './access.ts';
 export * from './common.ts';
 export * from './devices.ts';
 export * from './errors.ts';

@@ -44,6 +44,9 @@ export const frame = {
   stations: 'Stations',
   filterPlaylists: 'Filter playlists',
   pinned: 'Pinned',
+  indexing: (percent: number): string => `Indexing your library (${percent}%).`,
+  syncing: 'Syncing your library.',
+  indexingMore: 'All your music will appear when this has finished.',
 };
 
 export const expiredLink = {

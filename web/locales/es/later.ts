@@ -1,4 +1,5 @@
 // The texts that load with the rest of the app, after the first screen.
+export * from './access.ts';
 export * from './backup-disks.ts';
 export * from './backups.ts';
 export * from './books.ts';

@@ -43,6 +43,9 @@ export const frame: Texts['frame'] = {
   stations: 'Emisoras',
   filterPlaylists: 'Filtrar listas',
   pinned: 'Fijada',
+  indexing: (percent) => `Indexando tu biblioteca (${percent} %).`,
+  syncing: 'Sincronizando tu biblioteca.',
+  indexingMore: 'Toda tu música aparecerá cuando termine.',
 };
 
 export const expiredLink: Texts['expiredLink'] = {

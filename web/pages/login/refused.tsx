@@ -4,8 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { command } from '../../../lib/system/command.ts';
 import { openSession, session } from '../../api/session.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
-import { goPrivate } from '../../locales/later-texts.ts';
-import { access as words } from '../../locales/texts.ts';
+import { access as words, goPrivate } from '../../locales/later-texts.ts';
 
 const RETRY_MS = 3_000;
 

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { indexingPercent } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { access as words } from '../../locales/texts.ts';
+import { frame as words } from '../../locales/texts.ts';
 
 export function IndexingBanner(): VNode | null {
   const { catalog, replication } = status.value ?? {};

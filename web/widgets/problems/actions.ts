@@ -2,8 +2,15 @@
 import { entryFor } from '../../../lib/api/later-values.ts';
 import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
-import { attention as words, backupDisks, restore, thisComputer, unreachable } from '../../locales/later-texts.ts';
-import { access, diskFailure } from '../../locales/texts.ts';
+import {
+  access,
+  attention as words,
+  backupDisks,
+  restore,
+  thisComputer,
+  unreachable,
+} from '../../locales/later-texts.ts';
+import { diskFailure } from '../../locales/texts.ts';
 import { sectionAddress, THIS_COMPUTER } from '../../state/settings-sections.ts';
 
 export type Action = { readonly label: string } & (

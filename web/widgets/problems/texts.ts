@@ -4,6 +4,7 @@ import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
 import { shownName } from '../../api/computer-names.ts';
 import { date, moment, size } from '../../locales/format.ts';
 import {
+  access,
   attention as words,
   backupDisks,
   goPrivate,
@@ -11,7 +12,6 @@ import {
   restore,
   unreachable,
 } from '../../locales/later-texts.ts';
-import { access } from '../../locales/texts.ts';
 import { heldText } from '../backup-disks/held-text.ts';
 
 /** The first sentence is the heading of a banner. */

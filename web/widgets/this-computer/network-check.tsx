@@ -9,9 +9,8 @@ import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { saveBlob } from '../../components/save.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { thisComputer as words } from '../../locales/later-texts.ts';
+import { access, thisComputer as words } from '../../locales/later-texts.ts';
 import { sentenceText } from '../../locales/sentence-text.ts';
-import { access } from '../../locales/texts.ts';
 import { askToTrust } from '../accounts/network-access.tsx';
 import '../../components/forms/forms.css';
 

@@ -11,12 +11,14 @@ import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
+/** These have rare turns: a remote whose last computer fails, a new cut before a trip, a book that ends in a failover. */
+const RARE_SEEDS = [1_039, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 
 t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
   const outcomes = [];
-  for (const seed of SEEDS) outcomes.push(await playStory(seed, loadPage));
+  for (const seed of [...SEEDS, ...RARE_SEEDS]) outcomes.push(await playStory(seed, loadPage));
 
   t.same(outcomes.filter(({ fault }) => fault).map(describeFailure), []);
   for (const kind of ['places', 'queues', 'hidden', 'plays', 'trips', 'offers', 'cuts'] as const)

@@ -152,7 +152,8 @@ handover.subscribe((isNew) => {
 
   // That computer may lack the queue too, and then can't tell which place an update has left.
   queuePlaces();
-  reportPosition();
+  // A queue that has just ended stands at the start of its last file, which is no place.
+  reportPosition({ isUnheard: !isPlaying.peek() && secondsNow() === 0 });
 });
 
 addEventListener('pagehide', () => {

@@ -46,6 +46,8 @@ export interface Music<S extends Subject> {
   /** Undefined for a song that the library has no record of. @param id that of the reference */
   witness(song: SongId, id: string): Witness<S> | undefined;
   trackCountOf(subject: S): number;
+  /** Whether it is one of the halves into which a person has split an album. */
+  isSplitByHand(subject: S): boolean;
   /** How many tracks have brought it a former id, by being retagged or edited. 0 if it had the id for another reason. */
   tracksFrom(subject: S, former: string): number;
 }
@@ -70,12 +72,17 @@ export function resolveReference<S extends Subject>(reference: Reference, music:
   // Nearly every reference still means the subject that has its id.
   const named = music.subject(id);
   const isStillMeant = isArtist ? hasAnyWitness : hasMostWitnesses;
-  if (named && (!witnesses || isStillMeant(named, witnesses, music))) return [named];
+  if (named && (!witnesses || (isStillMeant(named, witnesses, music) && !music.isSplitByHand(named)))) return [named];
   if (!witnesses) return heirsWithoutStrays(reference, music);
 
   const known = witnesses.songs.flatMap((song) => music.witness(song, id) ?? []);
   const found = isArtist ? artistWithMost(known, witnesses) : albumsWith(known, witnesses, music);
-  if (found.length > 0) return named && found.includes(named) ? [named] : found;
+  if (named && found.includes(named)) {
+    // Songs that have left it may have been misfiled, unless a person has split them off.
+    const isOtherHalf = (other: S): boolean => music.isSplitByHand(named) && music.isSplitByHand(other);
+    return [named, ...found.filter((other) => other !== named && isOtherHalf(other))];
+  }
+  if (found.length > 0) return found;
 
   // An artist whose songs were deleted can release more. If the songs are by others now, the name has been reused.
   if (isArtist && named)

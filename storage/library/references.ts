@@ -13,6 +13,7 @@ import { Album, type Artist, type LibrarySong } from './album-artist-genre.ts';
 import { digitsOf } from './former-ids/ids-before-edits.ts';
 import { songsFrom } from './former-ids/split-albums.ts';
 import type { Library } from './library.ts';
+import { isSplit } from './manual-grouping.ts';
 import { albumIdOf, artistIdOf } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import type { Credit } from './table/shared-tags.ts';
@@ -146,6 +147,13 @@ class LibraryMusic implements Music<Named> {
 
   trackCountOf(subject: Named): number {
     return subject instanceof Album ? subject.songs.size : tracksOf(subject).length;
+  }
+
+  /** A split records itself in every song, so one is enough to tell. */
+  isSplitByHand(subject: Named): boolean {
+    if (!(subject instanceof Album)) return false;
+    const [first] = subject.songs;
+    return isSplit(first?.albumTags.edition);
   }
 
   tracksFrom(subject: Named, former: string): number {

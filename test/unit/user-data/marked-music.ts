@@ -385,6 +385,19 @@ t.test('a renamed artist keeps their marks when an album that was split off is r
   t.notOk(here.isMarked(here.artistOf(TIDES)));
 });
 
+t.test('both halves keep the marks of an album that has a namesake, although one of them keeps its id', async (t) => {
+  const reeds = albumNamed('Reeds', { year: 2001 });
+  const here = house(t, [...reeds, ...NAMESAKE]);
+  await here.mark(here.albumOf(reeds));
+  const splits = reeds.map(({ song }, i) => [song, splitAs(i < 2 ? '' : 'Live')] as const);
+  await here.after(here.people.corrections.group(ANNA, 'edition', splits));
+
+  t.not(here.albumOf(reeds).id, here.albumOf(reeds.slice(2)).id);
+  t.ok(here.isMarked(here.albumOf(reeds)));
+  t.ok(here.isMarked(here.albumOf(reeds.slice(2))));
+  t.notOk(here.isMarked(here.albumOf(NAMESAKE)));
+});
+
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   await here.mark(here.albumOf(REEDS));

@@ -91,8 +91,10 @@ export async function add({ house, random, side, music, tell }: Turn, names: Par
   const isOld = random() < 0.3;
   tell(`add ${name} on computer ${side}${isOld ? ', in old files' : ''}: ${show(tags)}`);
   const hasCompany = house.folders.values().some((folder) => folder.tracks.some(({ album }) => album === tags.album));
-  if (house.rips.has(name) && hasCompany) for (const { song } of tracks) house.returning.add(song);
-  const rip = house.rips.get(name) ?? 0;
+  const old = house.latest.get(name);
+  const isRenamed = old?.tracks.some(({ artist, album }) => artist !== tags.artist || album !== tags.album);
+  if (old && (hasCompany || isRenamed)) for (const { song } of tracks) house.returning.add(song);
+  const rip = old?.rip ?? 0;
   await house.put({ name, isBook, tracks, side, rip, createdMs: house.clock.wall() - (isOld ? YEAR_MS : 0) });
 }
 
@@ -242,6 +244,7 @@ export const ACTIONS = {
     const songs = new Set(part.map((track) => house.songOf(track)));
 
     tell(`on computer ${side}, split ${[...songs].join(', ')} off ${nameOf(subject)}`);
+    for (const song of songs) house.splitOff.add(song);
     if (!isEdited(library, whole))
       house.splits.push({ whole: subject.songs, parts: [songs, subject.songs.difference(songs)] });
     await regroup(

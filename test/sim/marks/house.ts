@@ -57,10 +57,11 @@ const pathOf = ({ name, rip }: Folder, { song }: Track): string => `/nowhere/${n
 export class House {
   readonly clock = new ManualClock(1.7e12);
   readonly folders = new Map<string, Folder>();
-  /** The latest rip of each folder that there has been. */
-  readonly rips = new Map<string, number>();
+  /** The latest state of each folder that there has been, including deleted ones. */
+  readonly latest = new Map<string, Folder>();
   /** The splits by hand since the last change of files or names. */
   splits: Split[] = [];
+  readonly splitOff = new Set<Song>();
   /** The songs that RETURN in oracle.ts applies to. */
   readonly returning = new Set<Song>();
   /** The songs that NEW AUDIO applies to, and those that were renamed or ripped since the computers last met. */
@@ -85,7 +86,7 @@ export class House {
   async put(folder: Folder, instead?: Folder): Promise<void> {
     this.splits = [];
     this.folders.set(folder.name, folder);
-    this.rips.set(folder.name, folder.rip);
+    this.latest.set(folder.name, folder);
     const found = new Map(folder.tracks.map((track, i) => [pathOf(folder, track), this.#describe(folder, track, i)]));
     await this.computer(folder.side).scan(
       found,
@@ -103,7 +104,10 @@ export class House {
   }
 
   note(change: 'renamed' | 'ripped', { tracks }: Folder): void {
+    const isSplitRip = change === 'ripped' && tracks.some(({ song }) => this.splitOff.has(song));
+    if (isSplitRip) for (const { song } of tracks) this.#newAudio.add(song);
     if (!this.isApart) return;
+
     for (const { song } of tracks) this.#unseen[change].add(song);
     for (const song of this.#unseen.renamed.intersection(this.#unseen.ripped)) this.#newAudio.add(song);
   }
@@ -174,7 +178,7 @@ export class House {
       for (const on of await this.subjects(side, what)) {
         for (const kind of KINDS) {
           const value = this.valueOf(side, kind, on);
-          if (value) this.#choose(side, { kind, what, on, value });
+          this.#choose(side, { kind, what, on, value });
         }
       }
     }
@@ -199,10 +203,10 @@ export class House {
     }
   }
 
-  #choose(side: Side, made: Omit<Made, 'knew' | 'hadMark' | 'isPart'>): void {
+  #choose(side: Side, made: Omit<Made, 'knew' | 'before' | 'isPart'>): void {
     const isPart = this.splits.some(({ parts }) => parts.some((part) => areSame(part, made.on.songs)));
-    const hadMark = this.valueOf(side, made.kind, made.on) !== undefined;
-    const choice = { ...made, hadMark, isPart, knew: new Set(this.#known[side]) };
+    const before = this.valueOf(side, made.kind, made.on);
+    const choice = { ...made, before, isPart, knew: new Set(this.#known[side]) };
     this.#choices.push(choice);
     this.#known[side].add(choice);
   }

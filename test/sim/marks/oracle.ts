@@ -19,10 +19,15 @@
 //             shared with another artist. If other music is marked under that name, the mark takes its artist's new name.
 // NEW AUDIO   Music that is both renamed and ripped again while the computers are apart counts as missing. It may share
 //             neither audio nor tags with what the other computer knows.
-// RETURN      Deleted music that comes back may have lost its marks, if other music had its name meanwhile, or if it is
-//             on an album with other songs now, like a compilation.
+// RETURN      Deleted music that comes back may have lost its marks, if it has another name now, or other music had or
+//             has its name. It could be a compilation or a namesake.
+//
+// The last two are limits of the product, which a better design could lift:
+//
+// SPLIT RIP   A new rip of an album that was split by hand counts as NEW AUDIO. The split says that files with the same
+//             tags in another folder are another version.
 // ONE NAME    If computers that are apart use one name for different music, and a choice is made under that name, the
-//             other music may lose its mark. This is a limit of the product, which stores one mark for each name.
+//             other music may lose its mark. Only one mark is stored for each name.
 //
 // A backup saves what is shown, so it counts as marking that again, with any songs that have joined since.
 
@@ -45,8 +50,8 @@ export interface Choice {
   readonly on: Shown;
   /** Undefined for a removal. */
   readonly value: number | undefined;
-  /** Whether it showed a mark of this kind already. */
-  readonly hadMark: boolean;
+  /** The value that it showed until then. */
+  readonly before: number | undefined;
   /** Whether it was a part of an album that had just been split by hand. */
   readonly isPart: boolean;
   /** The earlier choices that had reached that computer. */
@@ -78,6 +83,9 @@ export const areSame = (a: Songs, b: Songs): boolean => a.size === b.size && a.i
 /** @param left here and below, the marked songs that later choices haven't taken over */
 const hasMost = (songs: Songs, { on }: Choice, left: Songs): boolean =>
   2 * left.intersection(songs).size > on.songs.size;
+
+const wasMadeApart = (one: Choice, { choices }: Facts): boolean =>
+  choices.some((other) => other !== one && !other.knew.has(one) && !one.knew.has(other));
 
 function mayHave(shown: Shown, { on }: Choice, left: Songs, { missing, choices }: Facts): boolean {
   const held = left.intersection(shown.songs).size;
@@ -119,22 +127,22 @@ function songsLeftOf(mark: Choice, facts: Facts): { certain: Songs; possible: So
     if (other === mark || mark.knew.has(other) || !mayHave(other.on, mark, possible, facts)) continue;
 
     // SEVERAL
-    const hasReplaced =
-      other.knew.has(mark) && other.hadMark && mustHave(other.on, mark, certain, { ...facts, marked: [] });
+    const hasSeen = other.knew.has(mark) && other.before === mark.value && !wasMadeApart(other, facts);
+    const hasReplaced = hasSeen && mustHave(other.on, mark, certain, { ...facts, marked: [] });
     if (hasReplaced) possible = possible.difference(other.on.songs);
     // DIVIDED
-    certain = other.knew.has(mark) && (other.isPart || !other.hadMark) ? certain.difference(other.on.songs) : new Set();
+    certain =
+      other.knew.has(mark) && (other.isPart || other.before === undefined)
+        ? certain.difference(other.on.songs)
+        : new Set();
   }
   return { certain, possible };
 }
 
 // ONE NAME
-function mayBeOverwritten({ songs, names }: Shown, { choices }: Facts): boolean {
-  const wasMadeApart = (one: Choice): boolean =>
-    choices.some((other) => other !== one && !other.knew.has(one) && !one.knew.has(other));
-  return choices.some(
-    (one) => names.includes(one.on.names[0]) && one.on.songs.isDisjointFrom(songs) && wasMadeApart(one),
-  );
+function mayBeOverwritten({ songs, names }: Shown, facts: Facts): boolean {
+  const isOtherMusic = ({ on }: Choice): boolean => 2 * on.songs.intersection(songs).size < songs.size;
+  return facts.choices.some((one) => names.includes(one.on.names[0]) && isOtherMusic(one) && wasMadeApart(one, facts));
 }
 
 /** The values that may be shown, with undefined for no mark. */

@@ -398,6 +398,19 @@ t.test('both halves keep the marks of an album that has a namesake, although one
   t.notOk(here.isMarked(here.albumOf(NAMESAKE)));
 });
 
+t.test("a half's new rating lasts when it gets the id of the whole album back", async (t) => {
+  const here = house(t, REEDS);
+  const { ratings } = here.people;
+  const halves = [REEDS.slice(0, 2), REEDS.slice(2)] as const;
+  await here.mark(here.albumOf(REEDS));
+  here.put([...retagged(halves[0], { album: 'Dawn' }), ...retagged(halves[1], { album: 'Dusk' })]);
+  await here.after(ratings.rate(ANNA, here.albumOf(halves[0]), 1));
+
+  here.put(halves[0]);
+  t.equal(ratings.ratingOf(profile, here.albumOf(halves[0]).id), 1);
+  t.equal(ratings.ratingOf(profile, here.albumOf(halves[1]).id), 4);
+});
+
 t.test("a late like isn't overruled by the like of the album that had its name", async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   await here.mark(here.albumOf(REEDS));

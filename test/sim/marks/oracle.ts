@@ -29,6 +29,7 @@
 // ONE NAME    If computers that are apart use one name for different music, and a choice is made under that name, the
 //             other music may lose its mark. Only one mark is stored for each name.
 //
+// A later choice about some of the marked songs leaves the mark to the rest, which FEW SONGS then counts from.
 // A backup saves what is shown, so it counts as marking that again, with any songs that have joined since.
 
 /** One piece of audio, in whichever files and rips. */
@@ -99,7 +100,7 @@ function mayHave(shown: Shown, { on }: Choice, left: Songs, { missing, choices }
   // TWO PLACES
   if (held > 0 && (on.sharesSongs || shown.sharesSongs)) return true;
   // FEW SONGS
-  return 2 * held >= Math.min(on.songs.size, shown.songs.size);
+  return held > 0 && 2 * held >= Math.min(left.size, shown.songs.size);
 }
 
 function mustHave(shown: Shown, mark: Choice, left: Songs, facts: Facts): boolean {

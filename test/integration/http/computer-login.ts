@@ -66,8 +66,13 @@ t.test('a browser that has joined a private house sees nothing until a person lo
   await browser.ask('/api/network/join', { code: (await house.core.network.show()).code });
   let isCutOff = false;
   events.text().catch(() => (isCutOff = true));
-  await until('its events end when the accounts arrive', () => isCutOff, Boolean);
-  t.equal((await otherTab.ask('/api/playlists')).status, 403, 'the cookie from before the switch is no better');
+  const { value: playlists } = await until(
+    "the house's data arrives",
+    () => otherTab.ask('/api/playlists'),
+    ({ status, json }) => status === 403 || json.length > 0,
+  );
+  t.equal(playlists.status, 403, 'the cookie from before the switch is no better');
+  await until('its events end', () => isCutOff, Boolean);
 
   await peer.stop();
   const restarted = await settledPeer(t, where);

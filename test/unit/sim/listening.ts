@@ -11,8 +11,8 @@ import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
-/** These have rare turns: a remote whose last computer fails, a new cut before a trip, a book that ends in a failover. */
-const RARE_SEEDS = [1_039, 1_637, 1_963];
+/** These have rare turns: a new cut of a playing or paused book, and computers that fail at awkward moments. */
+const RARE_SEEDS = [338, 1_039, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 

@@ -189,6 +189,7 @@ t.test('a jump that another remote has made can be undone here', async (t) => {
   t.equal(place(), 'one 3001');
   web.undoToast();
   t.equal(place(), 'one 1001');
+  await pass();
 });
 
 t.test('a jump from before the page was opened offers no Undo, even if the book plays on', async (t) => {

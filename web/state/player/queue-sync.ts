@@ -101,9 +101,10 @@ export class QueueSync {
       if (this.#updates.isEmpty) this.#refresh();
       else void this.#updates.send();
     });
-    // A book may have been cut into other files, and its place is then kept in those.
+    // A book may have been cut into other files. One that is playing finds out with its next report.
     changes.catalog.subscribe(() => {
-      if (this.confirmed?.song && isResumable(this.confirmed.song)) this.#refresh();
+      const { song, playing } = this.confirmed ?? {};
+      if (song && !playing && isResumable(song)) this.#refresh();
     });
   }
 

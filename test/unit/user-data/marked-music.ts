@@ -463,6 +463,21 @@ t.test("a restore doesn't mark the songs that an edit has left behind", async (t
   t.notOk(there.isMarked(there.albumOf(TIDES.slice(3))));
 });
 
+t.test('a restore finds the marked songs of an edit whose name other files still have', async (t) => {
+  const files = [...REEDS, ...TIDES];
+  const here = house(t, files);
+  await here.edit(TIDES, { album: 'Dusk' });
+  await here.edit(REEDS.slice(0, 1), { album: 'Tides' });
+  await here.mark(here.albumOf(REEDS));
+
+  const there = house(t, files);
+  await there.restore(await here.backup());
+  t.same(
+    [REEDS, REEDS.slice(1), TIDES].map((some) => there.isMarked(there.albumOf(some))),
+    [true, false, false],
+  );
+});
+
 t.test('songs that 0.10 has copied from another id are ignored', async (t) => {
   const here = house(t, [...REEDS, ...TIDES]);
   const tides = here.albumOf(TIDES);

@@ -125,7 +125,10 @@ function songsLeftOf(mark: Choice, facts: Facts): { certain: Songs; possible: So
   let certain = mark.on.songs.difference(facts.untraceable);
   let possible = mark.on.songs;
   for (const other of facts.choices) {
-    if (other === mark || mark.knew.has(other) || !mayHave(other.on, mark, possible, facts)) continue;
+    if (other === mark || mark.knew.has(other)) continue;
+    // NAME: the songs may have been missing then.
+    const hadItByName = other.before === mark.value && other.on.names.includes(mark.on.names[0]);
+    if (!(mark.on.isArtist && hadItByName) && !mayHave(other.on, mark, possible, facts)) continue;
 
     // SEVERAL
     const hasSeen = other.knew.has(mark) && other.before === mark.value && !wasMadeApart(other, facts);

@@ -9,6 +9,8 @@
 //             that was split off by hand, if it is a single song, or the album had more than a mark can store.
 // DIVIDED     If such a part has the mark, the one with most songs needn't. Retagging some songs may mean that they were
 //             misfiled or that a rename is unfinished, and splitting a merged album may be an undo.
+// HANDED OVER A later choice about some of the marked songs gives each other part the mark as its own. That may be a
+//             single song, so wherever one of the other songs goes may have the mark.
 // SEVERAL     Something with several marks of one kind may show any of them. Of two choices that were made apart, either
 //             may win. Nobody has chosen among them, but the computers must agree once they meet.
 // TWO PLACES  While a song is shown in two places, as when a computer has heard half of a move, or it is by one artist
@@ -29,7 +31,6 @@
 // ONE NAME    If computers that are apart use one name for different music, and a choice is made under that name, the
 //             other music may lose its mark. Only one mark is stored for each name.
 //
-// A later choice about some of the marked songs leaves the mark to the rest, which FEW SONGS then counts from.
 // A backup saves what is shown, so it counts as marking that again, with any songs that have joined since.
 
 /** One piece of audio, in whichever files and rips. */
@@ -99,6 +100,8 @@ function mayHave(shown: Shown, { on }: Choice, left: Songs, { missing, choices }
   if (hasName && 2 * left.intersection(missing).size >= on.songs.size) return true;
   // TWO PLACES
   if (held > 0 && (on.sharesSongs || shown.sharesSongs)) return true;
+  // HANDED OVER
+  if (held > 0 && left.size < on.songs.size) return true;
   // FEW SONGS
   return held > 0 && 2 * held >= Math.min(left.size, shown.songs.size);
 }

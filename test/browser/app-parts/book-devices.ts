@@ -121,6 +121,13 @@ appTest('a finished book leaves Home, here and on another device', async (t, wat
   await book.seekTo(page, Math.floor(tide[1]!.durationMs / 1_000) - 3);
   await book.press(page, common.play);
   for (const one of pages) await one.locator('.go-on').waitFor({ state: 'detached' });
+
+  // The second page may only have stopped offering it because it now shows that queue.
+  const later = await open(tidePath);
+  await later.locator('.book-progress', { hasText: common.finished }).waitFor();
+  await later.evaluate(navigateTo('/'));
+  await later.getByRole('heading', { name: 'Recently played' }).waitFor();
+  await later.locator('.go-on').waitFor({ state: 'detached' });
 });
 
 appTest('away from home, a jump is undone twice, and a finished book shows as such', async (t) => {

@@ -5,6 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { HTTP_CHANGES_PER_SECOND } from '../lib/limits.ts';
 import { Listener } from '../test/fixtures/clients/listener.ts';
 import { releasedProgram, TENTH } from '../test/fixtures/released.ts';
 import { quantile } from './figures.ts';
@@ -18,7 +20,7 @@ import { openHomePage } from './years/peers.ts';
 const LIKED = { albums: 0.04, artists: 0.01 };
 const PAGE = 200;
 const RATIO_MAX = 1.05;
-const MEASUREMENTS = ['a restart', 'Home', 'a like', 'writing a like'] as const;
+const MEASUREMENTS = ['a restart', 'Home', 'a like'] as const;
 
 type Costs = Record<(typeof MEASUREMENTS)[number], number>;
 
@@ -65,9 +67,10 @@ const measure = (house: HeavyHouse, files: number): Promise<Costs> =>
     const likeMs = await costOf(child, async (index) => {
       await api.act('stars', { albums, starred: index % 2 === 0 });
       await api.get('stars/ids?profile=Anna');
+      // A peer refuses quicker changes.
+      await pause(1_000 / HTTP_CHANGES_PER_SECOND);
     });
-    const writeMs = await costOf(child, (index) => api.act('stars', { albums, starred: index % 2 === 0 }));
-    return { 'a restart': restartMs, Home: homeMs, 'a like': likeMs, 'writing a like': writeMs };
+    return { 'a restart': restartMs, Home: homeMs, 'a like': likeMs };
   });
 
 const files = Number(process.argv[2] ?? 100_000);

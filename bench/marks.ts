@@ -74,7 +74,7 @@ const measure = (house: HeavyHouse, files: number): Promise<Costs> =>
   });
 
 const files = Number(process.argv[2] ?? 100_000);
-const rounds = Number(process.argv[3] ?? 5);
+const rounds = Number(process.argv[3] ?? 12);
 const scratch = mkdtempSync(join(tmpdir(), 'bench-marks-'));
 try {
   const current = { house: await heavyHouse(files, scratch), costs: [] as Costs[] };

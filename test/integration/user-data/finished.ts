@@ -23,11 +23,12 @@ t.test("a phone's places are judged by how long ago they were heard, whatever it
       await api.post('bookmarks', { profile, sentAt, places });
       return idsIn((await api.get(`bookmarks?profile=${profile}`)).bookmarks)[0];
     };
-    t.same([await send(ONE, 2), await send(TWO, 3), await send(TWO, 1)], [ONE, ONE, TWO], profile);
+    // The late place is in the earlier part, since one that is further on would win as a trip.
+    t.same([await send(TWO, 2), await send(ONE, 3), await send(ONE, 1)], [TWO, TWO, ONE], profile);
 
-    await send(ONE, -24);
+    await send(TWO, -24);
     const [latest] = (await api.get(`bookmarks?profile=${profile}`)).bookmarks;
-    t.ok(latest.songIds.includes(ONE) && latest.changedAtMs <= Date.now(), 'a time in the future counts as now');
+    t.ok(latest.songIds.includes(TWO) && latest.changedAtMs <= Date.now(), 'a time in the future counts as now');
   }
 });
 

@@ -170,8 +170,8 @@ t.test('two computers agree on versions, namesakes and names, and on splits and 
   const [crypt] = await pagesOf(here, 'crypt');
   const [demo] = await pagesOf(here, 'demo');
   await here('corrections', { profile, songs: [demo.tracks[0].id], album: 'Demos' });
-  t.strictSame(await after(crypt.album.id, 'merge', { other: demo.album.id }, 'crypt'), ['Crypt: Dirge, Grave, Bones']);
-  t.match(await after(crypt.tracks[0].id, 'merge', { other: crypt.tracks[1].id }, 'crypt'), [/^Crypt: Dirge, \w+\+$/]);
+  t.strictSame(await after(crypt.album.id, 'merge', { other: demo.album.id }, 'crypt'), ['Crypt: Grave, Bones, Dirge']);
+  t.match(await after(crypt.tracks[0].id, 'merge', { other: crypt.tracks[1].id }, 'crypt'), [/^Crypt: \w+\+, Dirge$/]);
   t.strictSame(await after(crypt.album.id, 'undo', {}, 'demo'), ['Demos: Dirge']);
   await t.rejects(here(`versions/${kerb.id}/merge`, { profile, other: crypt.album.id }), /two different/);
 });

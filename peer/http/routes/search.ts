@@ -40,10 +40,11 @@ async function groupsOf(
   ]);
 
   // The first books of a series may come last by name. A book with exactly this name stays in the results.
-  const mayCutSeries = named.albums.length === GROUP.limit && named.albums.some(({ series }) => series);
+  const hasSeries = named.albums.some(({ series }) => series);
+  const mayCutSeries = hasSeries && named.albums.length === GROUP.limit;
   const matches = mayCutSeries ? await library.albums({ ...byName, limit: SERIES_BOOKS_MAX }) : named;
   const exact = named.albums.filter(({ name }) => keyOf(name) === keyOf(words));
-  const ordered = [...exact, ...groupedBySeries(matches.albums).flat()];
+  const ordered = hasSeries ? [...exact, ...groupedBySeries(matches.albums).flat()] : named.albums;
 
   // An album called "1989" comes before the albums released in 1989.
   const albums = new Map([...ordered, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));

@@ -1,4 +1,5 @@
 // Picks and resolves the witnesses of references (lib/music/references.ts) in the library.
+import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import {
   type Music,
@@ -73,6 +74,14 @@ const isFromOtherYear = ({ year }: LibrarySong, album: Album): boolean =>
   ![0, year].includes(album.year) &&
   year !== 0 &&
   !album.genreLists.some((genres) => genres.some(({ text }) => isPodcastGenre(text)));
+
+/** Whether each of its songs comes from another album, as when a book's parts had names of their own. None of them has
+ *  then strayed into it. */
+function isAssembled({ songs }: Album): boolean {
+  const formerIds = [...songs].map(({ albumTags }) => albumTags.former ?? []);
+  const uses = groupBy(formerIds.flat(), (id) => id);
+  return formerIds.every((ids) => ids.some((id) => uses.get(id)?.length === 1));
+}
 
 class LibraryWitness implements Witness<Named> {
   readonly album: Album | undefined;
@@ -159,7 +168,8 @@ class LibraryMusic implements Music<Named> {
   tracksFrom(subject: Named, former: string): number {
     if (subject instanceof Album) {
       // An album that has gained a namesake had the id of its artist and name itself.
-      return albumIdOf(subject.facts.artist, subject.name) === former ? 0 : songsFrom(subject, former);
+      const count = albumIdOf(subject.facts.artist, subject.name) === former ? 0 : songsFrom(subject, former);
+      return count === 1 && isAssembled(subject) ? 0 : count;
     }
 
     const digits = digitsOf(former);

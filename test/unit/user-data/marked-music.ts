@@ -135,6 +135,14 @@ for (const mark of ['mark', 'markWithoutSongs'] as const)
     t.notOk(here.isMarked(here.albumOf(KITES)));
   });
 
+t.test('a mark without songs follows a part into the album that all such parts become', async (t) => {
+  const parts = REEDS.flatMap((one, i) => retagged([one], { album: `Reeds ${i}` }));
+  const here = house(t, parts);
+  await here.markWithoutSongs(here.albumOf(parts.slice(0, 1)));
+  for (const part of parts) here.put(retagged([part], { album: 'Rushes' }));
+  t.ok(here.isMarked(here.albumOf(parts)));
+});
+
 t.test('a mark without songs follows a renamed album, single or artist', async (t) => {
   for (const files of [REEDS, REEDS.slice(0, 1)]) {
     const here = house(t, files);

@@ -1,5 +1,5 @@
-// Compares the CPU time of a restart, of Home and of a like with release 0.10, in a heavy listener's house in which each
-// program has liked the same albums and artists.
+// Compares the CPU time of a restart, of Home and of a like with release 0.10, in a heavy listener's house in which
+// each program has liked the same albums and artists.
 //   node bench/marks.ts [files] [rounds]
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';

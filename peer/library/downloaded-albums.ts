@@ -1,5 +1,5 @@
-// Finds the albums that a phone's download stands for now. All its songs are witnesses (lib/music/references.ts), because a
-// sample could miss a small half of a split album, whose songs the phone would then delete.
+// Finds the albums that a phone's download stands for now. All its songs are witnesses (lib/music/references.ts),
+// because a sample could miss a small half of a split album, whose songs the phone would then delete.
 import type { SongId } from '../../lib/ids.ts';
 import type { Album } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';

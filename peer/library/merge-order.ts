@@ -42,7 +42,8 @@ function compareTitles({ title: a }: LibrarySong, { title: b }: LibrarySong): nu
   return areAlike ? a.localeCompare(b, 'en', { numeric: true }) : 0;
 }
 
-/** The first of these that tells two discs apart decides: the albums' names, their places in a series, and the titles. */
+/** The first of these that tells two discs apart decides: the albums' names, their places in a series, and the
+ *  titles. */
 function isEarlier([a]: Disc, [b]: Disc): boolean {
   const compareBy = (rankOf: (song: LibrarySong) => number): number => rankOf(a) && rankOf(b) && rankOf(a) - rankOf(b);
   const seriesPartOf = ({ albumTags }: LibrarySong): number => Number(albumTags.series?.part) || 0;

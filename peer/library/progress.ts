@@ -165,7 +165,7 @@ class StoredPlaces implements StoredProgress {
 export const progressOf = (profile: Profile, stores: Stores): Progress =>
   new Progress(new StoredPlaces(profile, stores), stores.people.bookmarks.now());
 
-/** One file for each cut in which a change has removed a mark that another cut would bring back. */
+/** Finds the cuts in which a removed mark would come back from another cut, and returns one file of each. */
 function overruledFiles(profile: Profile, { changed }: Progress, people: Places): RecutFile[] {
   const stored = marksOf(people, profile);
   const files = new Map<Cut, RecutFile>();

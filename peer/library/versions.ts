@@ -142,7 +142,7 @@ export function splitSongs(
   };
 }
 
-/** What the half that stays behind gets. An undone split leaves only the names that it had. */
+/** The split for the half that stays behind. An undone split leaves only the names that it had. */
 const valueOfRest = (value?: string): string =>
   value !== undefined && (isSplit(value) || mergeKeyOf(value) !== '') ? value : splitAs('');
 

@@ -28,7 +28,8 @@ export class Regrouping {
   readonly #people: People;
   readonly #onChange: RegroupingOptions['onChange'];
   readonly #task: Task;
-  /** Digests of the ids that each person was last notified of; null if their likes or hidden songs have changed since. */
+  /** Digests of the ids that each person was last notified of; null if their likes or hidden songs have changed
+   *  since. */
   readonly #told = new Map<string, string | null>();
   #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
   /** The digests of the songs alone, which most new songs leave as they are. */

@@ -77,7 +77,7 @@ function marksOfWhole(spans: readonly Span[], marksOf: (id: SongId) => Marks): M
 const later = (own: Marks, other: Marks): Marks =>
   stampOf(other) > stampOf(own) ? { ...other, removedAt: own.removedAt } : own;
 
-/** One person's marks. It remembers what it reads, so it is only good for one request. */
+/** Reads a person's marks. It remembers what it reads, so it is only good for one request. */
 export class StoredMarks {
   readonly #people: MarkStores;
   readonly #profile: Profile;

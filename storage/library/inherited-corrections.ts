@@ -45,7 +45,8 @@ export function correctionWithInherited(
   return { ...shared, ...groupingOf(song, twins, newestOf), formerIds };
 }
 
-/** An entry may be any link in a chain of replacements, so the keys name all the entries whose edits pass through it. */
+/** An entry may be any link in a chain of replacements, so the keys name all the entries whose edits pass through
+ *  it. */
 function heirsByReplacement(
   song: LibrarySong,
   twins: readonly LibrarySong[],

@@ -17,7 +17,7 @@ const FORMER_LABELS_MAX = 4;
 const DISC_LINE = /\n\tdisc (\d+), volume (\d+)(?:, edited (\d+))?/;
 const VERSION_LINE = '\n\tversion ';
 
-/** Where a merge has put a song, because the albums' numbers clashed. */
+/** The disc that a merge has given a song, because the albums' numbers clashed. */
 export interface MergedDisc {
   readonly disc: number;
   /** The number in the name of its former album, or 0. */

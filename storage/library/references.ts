@@ -180,7 +180,8 @@ class LibraryMusic implements Music<Named> {
     ).length;
   }
 
-  /** A deleted song follows its replacement to any album. A new rip of a version that was split off is only its twin. */
+  /** A deleted song follows its replacement to any album. A new rip of a version that was split off is only its
+   *  twin. */
   #witnessOfArtist(entry: LibrarySong): Witness<Named> {
     const library = this.#library;
     const song = library.song(entry.id) ?? library.recordings.twinsOf(entry).find(({ exists }) => exists);

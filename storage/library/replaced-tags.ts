@@ -5,7 +5,8 @@
 // Another release or `--tag-encoding` may read the same bytes differently, which is no change. The file's id shows that.
 // Corrections of releases up to 0.9 lack it, and any retagging changes it, so a file also lists its other readings.
 //
-// An encoding that arrived after the correction has no fingerprint, so its tag is compared with those of all the others.
+// An encoding that arrived after the correction has no fingerprint, so its tag is compared with those of all the
+// others.
 // Two rips often differ in capitals or punctuation, so a correction also records each tag without those.
 import { contentId } from '../../lib/ids.ts';
 import { TAG_VALUES_MAX } from '../../lib/limits.ts';
@@ -22,7 +23,8 @@ const DIGITS = 8;
 /** This many fit into a register. A correction of a song with more different files never lapses. */
 const FINGERPRINTS_MAX = 64;
 
-/** Takes the place of the encoding in the fingerprint of a plain tag. Releases up to 0.10 wrote none, and ignore them. */
+/** Takes the place of the encoding in the fingerprint of a plain tag. Releases up to 0.10 wrote none, and ignore
+ *  them. */
 const ANY_ENCODING = '*'.repeat(DIGITS);
 
 const tagOf = (field: string): Tag | undefined =>

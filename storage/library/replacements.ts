@@ -1,6 +1,6 @@
-// Finds the entries between which edits pass when a file is replaced. Twins share edits because their files have the same
-// tags (inherited-corrections.ts), which ends when one of them is retagged. A deleted entry's recorded successor outlasts
-// that, so edits follow it too, through any number of replacements.
+// Finds the entries between which edits pass when a file is replaced. Twins share edits because their files have the
+// same tags (inherited-corrections.ts), which ends when one of them is retagged. A deleted entry's recorded successor
+// outlasts that, so edits follow it too, through any number of replacements.
 import type { LibrarySong } from './album-artist-genre.ts';
 import type { CorrectionOrigin } from './correction.ts';
 import { areTaggedAsOtherVersions } from './grouping/versions.ts';
@@ -14,7 +14,7 @@ export interface TagRelations {
   readonly mayOnlyLookAlike: (a: LibrarySong, b: LibrarySong) => boolean;
 }
 
-/** An edit that can't lapse would hide a replacement's new tag for ever, so it only passes on if no tag could overrule
+/** An edit that can't lapse would hide a replacement's new tag forever, so it only passes on if no tag could overrule
  *  it anyway. That leaves out splits, merges, and the edits of releases before 0.5. */
 export const passesToSuccessor = ({ field, replaced }: CorrectionOrigin): boolean =>
   replaced !== undefined || field === 'cover' || field === 'added';

@@ -1,7 +1,7 @@
-// Edits of releases up to 0.10 record only the exact tag that they replaced (replaced-tags.ts). A better file that spells
-// a name differently, such as "Down By The Weir" for "Down by the Weir", would seem to have a new tag, and would leave
-// its edited album. But twins have the same names apart from their spelling, so such an edit holds for a later twin as
-// long as it holds for the edited entry.
+// Edits of releases up to 0.10 record only the exact tag that they replaced (replaced-tags.ts). A better file that
+// spells a name differently, such as "Down By The Weir" for "Down by the Weir", would seem to have a new tag, and would
+// leave its edited album. But twins have the same names apart from their spelling, so such an edit holds for a later
+// twin as long as it holds for the edited entry.
 import type { LibrarySong } from './album-artist-genre.ts';
 import type { Correction } from './correction.ts';
 import { coversEncoding, hasPlainTags } from './replaced-tags.ts';
@@ -12,7 +12,7 @@ interface Edit {
   readonly replaced?: readonly string[] | undefined;
 }
 
-/** What an entry shows in the fields that twins may spell differently. */
+/** An entry's shown values in the fields that twins may spell differently. */
 export const shownNamesOf = ({ title, credit, albumTags, disc }: LibrarySong): Readonly<Record<string, unknown>> => ({
   title,
   artist: credit.text,

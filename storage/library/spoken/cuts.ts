@@ -1,5 +1,5 @@
-// Finds the books that were cut into files again, as when their parts became one M4B. A cut is a list of files that hold
-// a whole book. Deleted files are a former cut of a book if they have its author, title and length.
+// Finds the books that were cut into files again, as when their parts became one M4B. A cut is a list of files that
+// hold a whole book. Deleted files are a former cut of a book if they have its author, title and length.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { isAtEnd } from '../../../lib/playback/resumable.ts';

@@ -74,7 +74,7 @@ export const starterOf = (song: Song): Person | undefined => PEOPLE.find((person
 /** The files that share one place: a book, an episode or a long recording. */
 export interface Work {
   readonly name: string;
-  /** Those that the library lists now. */
+  /** The files that the library lists now. */
   readonly files: readonly Song[];
   /** Every list of files that it may have. */
   readonly cuts: readonly (readonly Song[])[];

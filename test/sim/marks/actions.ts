@@ -1,5 +1,5 @@
-// What people do to their music and their marks. An action tells its line of the story before it acts, and does nothing
-// if it doesn't apply, so that any step can be left out of a story.
+// The actions of people on their music and marks. An action tells its line of the story before it acts, and does
+// nothing if it doesn't apply, so that any step can be left out of a story.
 import { PeerError } from '../../../lib/errors.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { integerBetween, type Random } from '../../../lib/random.ts';

@@ -33,7 +33,7 @@
 //
 // A backup saves what is shown, so it counts as marking that again, with any songs that have joined since.
 
-/** One piece of audio, in whichever files and rips. */
+/** A song's audio, which may be in several files and rips. */
 export type Song = string;
 type Songs = ReadonlySet<Song>;
 
@@ -66,7 +66,7 @@ export interface Split {
   readonly parts: readonly Songs[];
 }
 
-/** What has happened to one kind of mark, as far as one computer can know. */
+/** The history of one kind of mark, as far as one computer can know. */
 export interface Facts {
   readonly choices: readonly Choice[];
   readonly splits: readonly Split[];

@@ -103,7 +103,8 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
   };
 }
 
-/** Like `currentList`, but follows a list to its new address. An album that was split becomes a download for each half. */
+/** Like `currentList`, but follows a list to its new address. An album that was split becomes a download for each
+ *  half. */
 export async function currentLists(download: Download, hidden: HiddenJson): Promise<Download[]> {
   if (download.href.startsWith('/albums/')) return currentAlbums(download, hidden);
 

@@ -6,7 +6,8 @@ import type { Download } from '../../storage/downloads.ts';
 /** The lists that replace each stored one, by its address. */
 export type Moves = ReadonlyMap<string, readonly Download[]>;
 
-/** Gives an album's download an address that no album has, so that it keeps its songs when another album takes its id. */
+/** Gives an album's download an address that no album has, so that it keeps its songs when another album takes its
+ *  id. */
 export function setAside(download: Download): Download {
   if (download.formerAlbumId) return download;
 

@@ -22,7 +22,7 @@ import { owner } from './owner.ts';
 
 const STORED = 'trips';
 
-/** What one person has heard of one book while offline. */
+/** A person's offline listening in one book. */
 export interface Trip {
   /** The name of the person's `DownloadStore`. */
   readonly owner: string;

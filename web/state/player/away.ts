@@ -75,7 +75,8 @@ function record({ devices: _devices, ...update }: Update): void {
   saveInBrowser();
 }
 
-/** A book that another device was playing may have stopped when the computers fell silent, and no word may be missed. */
+/** A book that another device was playing may have stopped when the computers fell silent, and no word may be
+ *  missed. */
 function lastKnownSeconds(): number {
   const isInDoubt = isPlaying.peek() && isInResumable() && !connection.hasSlept;
   return engine.position - (isInDoubt ? (now.speed.peek() * connection.silentMs) / 1000 : 0);

@@ -1,5 +1,6 @@
 // Offers Undo after a long jump in a book or long recording. The jump is stored with the place, so it may also have come
-// from another device, a command or a music app. It stays stored, so this page has to tell whether it has just happened.
+// from another device, a command or a music app. It stays stored, so this page has to tell whether it has just
+// happened.
 import { computed, effect, signal, untracked } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { KnownBookmark } from '../../../lib/playback/known-progress.ts';

@@ -71,8 +71,7 @@ t.test('an update splits two concerts, and loses nothing', { skip: releasedMissi
   const alarm = { profile: profileNamed('Anna').profile, music: `album:${oldId}` };
   t.equal((await musicOf(desk.peer.core, alarm))?.songs.length, 8, 'an alarm plays both');
 
-  const { appPassword } = (await api.get('status')).network;
-  const app = new MusicApp(desk.peer.httpUrl, { u: 'Anna', p: appPassword, v: '1.16.1', c: 'test' });
+  const app = await MusicApp.of(desk.peer);
   t.same(idsOf((await app.ask('getStarred2')).starred2.album), halves);
   const sharedBackup = await request(`${desk.peer.httpUrl}/api/backup`, old);
 

@@ -37,11 +37,6 @@ const OTHERS = [...Object.values(twoConductors()), SOUNDTRACK, DUETS, COMPILATIO
 
 const idsOf = (items: readonly any[]): string[] => items.map(({ id }) => id);
 
-async function appOn(api: Listener, url: string) {
-  const { appPassword } = (await api.get('status')).network;
-  return new MusicApp(url, { u: 'Anna', p: appPassword, v: '1.16.1', c: 'test' });
-}
-
 /** The songs that each album and artist id leads to. */
 async function contentsOf(api: Listener, albums: string[], artists: string[]) {
   const contents = new Map<string, string[]>();
@@ -80,7 +75,7 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
   const { albumId } = await old.api.get(`songs/${merged}`);
   await old.api.post('pins/collections', { kind: 'album', id: albumId, pinned: true });
   await old.api.act('corrections', { songs: listed, year: 1999 });
-  await (await appOn(old.api, old.http)).ask('createBookmark', { id: `so-${merged}`, position: 2_000 });
+  await (await MusicApp.at(old.http, old.api)).ask('createBookmark', { id: `so-${merged}`, position: 2_000 });
   await old.api.act('corrections', { songs: await songIdsIn(old.music, UNKNOWN_CDS[0]!), album: 'Wedding' });
   const playlist = await old.api.act('playlists', { name: 'Evening', songs: listed });
   await settled(old.api, oldHall.api);

@@ -41,15 +41,10 @@ t.test(`a book that was begun on ${TENTH} continues in its M4B`, { skip: release
   await api.album('The Weir', 3, 'm4a');
   t.same(await api.get('bookmarks?profile=Anna'), shown, 'the update changes nothing');
 
-  const app = new MusicApp(http, {
-    u: 'Anna',
-    p: (await api.get('status')).network.appPassword,
-    v: '1.16.1',
-    c: 'test',
-  });
+  const app = await MusicApp.at(http, api);
   await writeFile(join(folder, 'The Weir.m4b'), m4a({ seconds: 300, tags: { ...TAGS, title: 'The Weir' } }));
   for (const i of TITLES.keys()) await rm(join(folder, `0${i + 1}.m4a`));
-  await app.ask('startScan');
+  t.has(await app.ask('startScan'), { status: 'ok' });
 
   const seconds = (ms: number): number => Math.round(ms / 1_000);
   const inApp = async () => {

@@ -60,6 +60,7 @@ export type RingJson = Infer<typeof RingSchema>;
 
 const silencing = {
   audience: 'member',
+  scope: 'none',
   body: input({}, { id: { ...id, description: 'Default: all of them' } }),
   response: object({ alarms: count }),
 } as const;
@@ -68,24 +69,28 @@ export const alarmRoutes = {
   'GET /api/alarms': {
     summary: 'List your alarms',
     audience: 'member',
+    scope: 'limit',
     query: input({ profile }),
     response: array(AlarmSchema),
   },
   'POST /api/alarms': {
     summary: 'Add an alarm, or change the one with this ID. Without `isOn`, only a new time turns it on.',
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, ...required }, { id, ...optional }),
     response: object({ id, acknowledged }),
   },
   'POST /api/alarms/remove': {
     summary: 'Remove one of your alarms',
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, id }),
     response: WrittenSchema,
   },
   'GET /api/alarms/ringing': {
     summary: "List everyone's ringing and snoozed alarms",
     audience: 'member',
+    scope: 'limit',
     query: input({ profile }),
     response: array(RingSchema),
   },

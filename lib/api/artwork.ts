@@ -43,6 +43,7 @@ export const artworkRoutes = {
   'GET /api/covers/:id': {
     summary: 'Get a cover, at its original size or scaled down',
     audience: 'party',
+    scope: 'limit',
     params: input({ id: { ...id, description: 'ID of the cover, derived from its content' } }),
     query: input(
       {},
@@ -59,6 +60,7 @@ export const artworkRoutes = {
   'POST /api/albums/:id/cover/reject': {
     summary: "Remove an album's looked-up cover for the whole house, for good",
     audience: 'member',
+    scope: 'limit',
     params: input({ id: albumId }),
     response: WrittenSchema,
   },
@@ -68,6 +70,7 @@ export const artworkRoutes = {
   'GET /api/songs/:id/lyrics': {
     summary: "Get a song's lyrics, with timestamps if available",
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     query: input({}, { lookup: { ...flag, description: 'With false, LRCLIB is not asked. Default: true.' } }),
     response: LyricsSchema,
@@ -75,12 +78,14 @@ export const artworkRoutes = {
   'POST /api/songs/:id/lyrics/lookup': {
     summary: "Get a song's lyrics, looking them up even if your listening is private",
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     response: LyricsSchema,
   },
   'POST /api/songs/:id/lyrics/reject': {
     summary: "Remove a song's looked-up lyrics for the whole house, for good",
     audience: 'member',
+    scope: 'limit',
     params: SongParamsSchema,
     response: WrittenSchema,
   },

@@ -121,12 +121,14 @@ export const backupRoutes = {
   'POST /api/backup/upload/preview': {
     summary: 'List the people and playlists in a backup that is sent as the body',
     audience: 'machine',
+    scope: 'none',
     upload: true,
     response: PreviewSchema,
   },
   'POST /api/backup/upload/part': {
     summary: 'Restore one person or playlist from a backup that is sent as the body',
     audience: 'machine',
+    scope: 'none',
     query: part,
     upload: true,
     response: MergedSchema,
@@ -134,12 +136,14 @@ export const backupRoutes = {
   'POST /api/backups/preview': {
     summary: 'List the people and playlists in an automatic backup',
     audience: 'machine',
+    scope: 'none',
     body: automatic,
     response: PreviewSchema,
   },
   'POST /api/backups/part': {
     summary: 'Restore one person or playlist from an automatic backup',
     audience: 'machine',
+    scope: 'none',
     query: part,
     body: automatic,
     response: MergedSchema,
@@ -147,34 +151,40 @@ export const backupRoutes = {
   'POST /api/database/recover': {
     summary: 'Recover a damaged database, which restarts the peer, or finish that. An intact one is refused.',
     audience: 'machine',
+    scope: 'none',
     body: input({}, { owner: input({ name: personName, password }) }),
     response: DatabaseRecoverySchema,
   },
   'GET /api/database/recovery': {
     summary: "Show the progress or result of the database's recovery",
     audience: 'machine',
+    scope: 'none',
     response: DatabaseRecoverySchema,
   },
   'GET /api/storage/data': {
     summary: 'Show whether the backup disk gets backups of user data',
     audience: 'machine',
+    scope: 'none',
     response: DataOnDiskSchema,
   },
   'POST /api/storage/data': {
     summary: 'Start or stop saving unencrypted backups of user data on the backup disk',
     audience: 'machine',
+    scope: 'none',
     body: input({ withData: flag }),
     response: DataOnDiskSchema,
   },
   'POST /api/backup-disk/list': {
     summary: 'List the backups of user data on a backup disk',
     audience: 'machine',
+    scope: 'none',
     body: input({ from: diskPath }),
     response: BackupDiskSchema,
   },
   'POST /api/backup-disk/restore': {
     summary: "Restore user data from a backup disk. An open network refuses a private network's data.",
     audience: 'machine',
+    scope: 'none',
     query: part,
     body: input({ from: diskPath, backup }, { onlyMissing: { ...flag, description: 'Skip what was deleted here' } }),
     response: MergedSchema,
@@ -183,6 +193,7 @@ export const backupRoutes = {
     summary:
       'Restore data and music from a backup disk. Only a house without accounts gets `owner` and invitations. Repeat an interrupted request to finish it.',
     audience: 'machine',
+    scope: 'none',
     body: rebuild,
     response: RebuiltSchema,
   },
@@ -190,6 +201,7 @@ export const backupRoutes = {
     summary:
       'Restore and share the music on a backup disk. With `backup`, first restore privacy, accounts and user data.',
     audience: 'machine',
+    scope: 'none',
     body: input(
       { from: diskPath, to: diskPath },
       {

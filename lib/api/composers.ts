@@ -25,6 +25,7 @@ export const composerRoutes = {
   'GET /api/composers': {
     summary: 'List the composers of music by name (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       {
@@ -37,6 +38,7 @@ export const composerRoutes = {
   'GET /api/composers/:id': {
     summary: 'Get a composer with their songs, album by album (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     params: input({ id: composerId }),
     query: input({}, libraryAndPage(HTTP_PAGE_SONGS_MAX)),
     response: object({ composer: ComposerSchema, songs: array(TrackSchema) }),

@@ -135,11 +135,13 @@ export const computerRoutes = {
   'GET /api/folders': {
     summary: "List this computer's music folders",
     audience: 'machine',
+    scope: 'none',
     response: FoldersSchema,
   },
   'POST /api/folders/browse': {
     summary: "List the folders inside a folder on this computer, by default the user's Music or home folder",
     audience: 'machine',
+    scope: 'none',
     body: input({}, { path: diskPath }),
     response: ListingSchema,
     uncounted: true,
@@ -147,51 +149,60 @@ export const computerRoutes = {
   'POST /api/folders/add': {
     summary: 'Share a music folder until it is removed. The scan continues after the response.',
     audience: 'machine',
+    scope: 'none',
     body: input({ path: diskPath }),
     response: FoldersSchema,
   },
   'POST /api/folders/remove': {
     summary: 'Stop sharing a music folder. Its files are not touched.',
     audience: 'machine',
+    scope: 'none',
     body: input({ path: diskPath }),
     response: FoldersSchema,
   },
   'POST /api/folders/show': {
     summary: 'Show the house the names of the folders and songs inside a music folder, or hide them again',
     audience: 'machine',
+    scope: 'none',
     body: input({ path: diskPath, isShown: flag }),
     response: FoldersSchema,
   },
   'POST /api/folders/library': {
     summary: 'Make a music folder, or a folder inside one, part of the library with this name. Null undoes that.',
     audience: 'machine',
+    scope: 'none',
     body: input({ path: diskPath, name: orNull(string({ maxLength: 4 * LIBRARY_NAME_CHARACTERS_MAX })) }),
     response: FoldersSchema,
   },
   'GET /api/folders/lost': {
     summary: 'List the folders whose songs are missing, although nothing shows that they were deleted',
     audience: 'machine',
+    scope: 'none',
     response: array(LostSongsSchema),
   },
   'POST /api/folders/trash-lost': {
     summary: "Move a folder's missing songs to the trash. The folder stays shared.",
     audience: 'machine',
+    scope: 'none',
     body: input({ path: diskPath }),
     response: object({ songs: count }),
   },
   'POST /api/folders/rescan': {
     summary: 'Check the music folders for changes. The scan continues after the response.',
     audience: 'owner',
+    scope: 'none',
     response: OkSchema,
   },
   'GET /api/computer': {
     summary: "Show this computer's name and speaker settings, and whether ffmpeg and mpv are installed",
     audience: 'owner',
+    scope: 'none',
     response: ComputerSchema,
   },
   'POST /api/computer': {
     summary: "Change this computer's name or speaker settings",
     audience: 'owner',
+    scope: 'none',
     body: input(
       {},
       {
@@ -205,16 +216,19 @@ export const computerRoutes = {
   'GET /api/addresses': {
     summary: 'List the addresses at which other devices can open the web app of this computer, the most likely first',
     audience: 'listener',
+    scope: 'none',
     response: array(object({ url: text }, { isWindows: flag })),
   },
   'POST /api/diagnostics/access': {
     summary: 'Check whether the system lets spotify-peer send to the local network and read its music folders',
     audience: 'machine',
+    scope: 'none',
     response: AccessSchema,
   },
   'POST /api/diagnostics/network': {
     summary: 'Check the network as `doctor` does, which takes a few seconds',
     audience: 'machine',
+    scope: 'none',
     response: object({
       findings: array(FindingSchema),
       computers: array(object({ id, name: text, answers: flag })),
@@ -224,11 +238,13 @@ export const computerRoutes = {
   'GET /api/diagnostics/speakers': {
     summary: "List this computer's recent exchanges with network speakers, without names, addresses or songs",
     audience: 'machine',
+    scope: 'none',
     response: array(SpeakerLogSchema),
   },
   'POST /api/stop': {
     summary: 'Stop spotify-peer on this computer',
     audience: 'machine',
+    scope: 'none',
     response: OkSchema,
   },
 } as const satisfies Routes;

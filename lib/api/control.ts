@@ -25,6 +25,7 @@ export const controlRoutes = {
   'POST /api/control': {
     summary: 'Control a device by its name. In a book, `next` and `previous` move by chapter.',
     audience: 'listener',
+    scope: 'limit',
     body: ControlSchema,
     response: extend(
       WrittenSchema,

@@ -34,6 +34,7 @@ export const correctionRoutes = {
   'GET /api/versions/:id': {
     summary: 'List the parts that a song or album could be split into',
     audience: 'listener',
+    scope: 'limit',
     params: VersionParamsSchema,
     response: object(
       {
@@ -48,6 +49,7 @@ export const correctionRoutes = {
   'POST /api/versions/:id/split': {
     summary: 'List one part of a song or album as a version of its own, for everyone',
     audience: 'member',
+    scope: 'limit',
     params: VersionParamsSchema,
     body: input(
       { profile, name: { ...tag, description: 'Name of the version, such as "Mono"' } },
@@ -62,6 +64,7 @@ export const correctionRoutes = {
   'POST /api/versions/:id/merge': {
     summary: 'Merge another song or album into this one, for everyone',
     audience: 'member',
+    scope: 'limit',
     params: VersionParamsSchema,
     body: input({ profile, other: songOrAlbum }),
     response: WrittenSchema,
@@ -69,6 +72,7 @@ export const correctionRoutes = {
   'POST /api/versions/:id/undo': {
     summary: 'Undo the split or merge that made this song or album, so that its tags decide again',
     audience: 'member',
+    scope: 'limit',
     params: VersionParamsSchema,
     body: input({ profile }),
     response: WrittenSchema,
@@ -76,18 +80,21 @@ export const correctionRoutes = {
   'GET /api/corrections': {
     summary: 'List edited songs with their new tags',
     audience: 'listener',
+    scope: 'limit',
     query: input({}, paging),
     response: CorrectionsSchema,
   },
   'GET /api/corrections/:id/spoken-genre': {
     summary: 'Get the genre that last made a song an audiobook or a podcast, in an edit or in its files',
     audience: 'listener',
+    scope: 'limit',
     params: input({ id: songId }),
     response: object({}, { genre: { ...text, description: 'Missing if it has always been music' } }),
   },
   'POST /api/corrections': {
     summary: 'Edit the tags or cover of songs for everyone. The files are not modified.',
     audience: 'member',
+    scope: 'limit',
     body: input(
       { profile, songs: some },
       {
@@ -111,12 +118,14 @@ export const correctionRoutes = {
   'POST /api/corrections/undo': {
     summary: "Undo a profile's edits to songs",
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, songs: some }),
     response: UndoneSchema,
   },
   'POST /api/corrections/revert': {
     summary: "Take back one of a profile's edits or undos, and restore what it replaced",
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, editedAtMs: integer({ minimum: 0, description: 'From the response to that change' }) }),
     response: EditedSchema,
   },

@@ -19,11 +19,13 @@ export const demoRoutes = {
   'GET /api/demo': {
     summary: 'List the simulated computers of `spotify-peer demo`',
     audience: 'listener',
+    scope: 'none',
     response: DemoSchema,
   },
   'POST /api/demo/power': {
     summary: 'Crash a simulated computer, or restart it. Responds with 404 outside the demo.',
     audience: 'member',
+    scope: 'none',
     body: input({ computer: peerId, isOn: flag }),
     response: DemoSchema,
   },

@@ -29,12 +29,14 @@ export const hiddenRoutes = {
   'GET /api/hidden': {
     summary: "List a profile's hidden music",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: HiddenSchema,
   },
   'POST /api/hidden': {
     summary: 'Hide or unhide songs, artists, albums, genres, computers and playlists for a profile',
     audience: 'member',
+    scope: 'limit',
     body: input(
       { profile, hidden: flag },
       {
@@ -52,6 +54,7 @@ export const hiddenRoutes = {
   'GET /api/explicit': {
     summary: 'Show whether explicit songs play for a profile',
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: object({
       allowed: flag,
@@ -61,12 +64,14 @@ export const hiddenRoutes = {
   'POST /api/explicit': {
     summary: 'Turn explicit songs on or off for your profile',
     audience: 'listener',
+    scope: 'limit',
     body: input({ profile, allowed: flag }),
     response: WrittenSchema,
   },
   'POST /api/explicit/check': {
     summary: 'List those of some songs that are turned off for a profile, with their clean versions',
     audience: 'listener',
+    scope: 'limit',
     uncounted: true,
     body: input({ profile, songs: songIds }),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,

@@ -72,6 +72,7 @@ export const houseRoutes = {
   'GET /api/house': {
     summary: 'Show who is listening on each computer, and which computers are sending music to which',
     audience: 'listener',
+    scope: 'none',
     query: input({}, { wake: { ...flag, description: 'Keep the house at its active pace for the next minute' } }),
     response: HouseSchema,
   },
@@ -79,17 +80,20 @@ export const houseRoutes = {
     summary:
       'Show what would happen if a computer went offline: which computers would take over its roles, and which listeners would be affected',
     audience: 'listener',
+    scope: 'none',
     params: input({ id: peerId }),
     response: OutageSchema,
   },
   'GET /api/time': {
     summary: 'Get the clock shared by all computers, for synchronised playback',
     audience: 'listener',
+    scope: 'none',
     response: TimeSchema,
   },
   'POST /api/playing': {
     summary: "Report a player's state, so that others can see who is listening. Call this whenever the state changes.",
     audience: 'listener',
+    scope: 'unlimited',
     body: input({
       player: string({ minLength: 1, maxLength: 100, description: 'Any string that is unique to this player' }),
       profile: personName,

@@ -8,6 +8,7 @@ export const libraryLimitRoutes = {
   'GET /api/library-limit': {
     summary: 'Show the libraries that a profile is limited to',
     audience: 'listener',
+    scope: 'none',
     query: input({ profile }),
     response: object({
       libraries: { ...nullable(array(text)), description: 'Their names; null if there is no limit' },
@@ -17,6 +18,7 @@ export const libraryLimitRoutes = {
   'POST /api/users/libraries': {
     summary: 'As an owner, limit a member or guest to some libraries, or lift the limit. It is a filter, not a lock.',
     audience: 'member',
+    scope: 'none',
     body: input(
       { user: personName },
       {
@@ -32,6 +34,7 @@ export const libraryLimitRoutes = {
   'POST /api/missing-libraries/dismiss': {
     summary: 'Stop naming the libraries that have to be set again',
     audience: 'member',
+    scope: 'none',
     response: WrittenSchema,
   },
 } as const satisfies Routes;

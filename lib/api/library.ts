@@ -172,11 +172,13 @@ export const libraryRoutes = {
   'GET /api/libraries': {
     summary: 'List the libraries that the person may use: Music, Books if there are any, and the named ones',
     audience: 'listener',
+    scope: 'limit',
     response: object({ libraries: array(LibrarySchema) }),
   },
   'GET /api/albums': {
     summary: 'List albums (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       {
@@ -210,12 +212,14 @@ export const libraryRoutes = {
   'GET /api/albums/:id': {
     summary: 'Get an album with its songs',
     audience: 'listener',
+    scope: 'limit',
     params: input({ id: albumId }),
     response: AlbumPageSchema,
   },
   'POST /api/albums/find': {
     summary: 'Find an album again by the ID and the songs that it had, even if another album has that ID now',
     audience: 'listener',
+    scope: 'limit',
     uncounted: true,
     body: input({ id: albumId, songs: songIds }),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
@@ -227,12 +231,14 @@ export const libraryRoutes = {
   'GET /api/albums/:id/chapters': {
     summary: 'List the chapters in all files of a book or album',
     audience: 'listener',
+    scope: 'limit',
     params: input({ id: albumId }),
     response: object({ files: array(FileChaptersSchema, { description: 'The songs that have chapters, in order' }) }),
   },
   'GET /api/artists': {
     summary: 'List artists by name (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       {
@@ -251,6 +257,7 @@ export const libraryRoutes = {
   'GET /api/artists/:id': {
     summary: 'Get an artist, with their albums and the albums they appear on',
     audience: 'listener',
+    scope: 'chosen',
     params: ArtistParamsSchema,
     query: input({}, { library: libraryId }),
     response: ArtistPageSchema,
@@ -258,6 +265,7 @@ export const libraryRoutes = {
   'GET /api/artists/:id/songs': {
     summary: "List an artist's songs: their own albums by year, then their other songs",
     audience: 'listener',
+    scope: 'chosen',
     params: ArtistParamsSchema,
     query: TracksQuerySchema,
     response: TracksSchema,
@@ -265,12 +273,14 @@ export const libraryRoutes = {
   'GET /api/genres': {
     summary: 'List genres by name (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     query: input({}, { q, library: libraryId, ...page }),
     response: GenresSchema,
   },
   'GET /api/genres/:id': {
     summary: 'Get a genre with its albums (paginated)',
     audience: 'listener',
+    scope: 'chosen',
     params: GenreParamsSchema,
     query: input({}, { library: libraryId, ...page }),
     response: GenrePageSchema,
@@ -278,6 +288,7 @@ export const libraryRoutes = {
   'GET /api/genres/:id/songs': {
     summary: "List a genre's songs in a stable shuffled order",
     audience: 'listener',
+    scope: 'chosen',
     params: GenreParamsSchema,
     query: TracksQuerySchema,
     response: TracksSchema,
@@ -285,6 +296,7 @@ export const libraryRoutes = {
   'GET /api/decades': {
     summary: 'List the decades that have albums of music, the latest first',
     audience: 'listener',
+    scope: 'chosen',
     query: input({}, { library: libraryId }),
     response: object({ decades: array(DecadeSchema) }),
   },

@@ -40,11 +40,13 @@ export const machineRoutes = {
     summary:
       'List this computer and all others that it has met or that have songs, including offline and forgotten ones',
     audience: 'listener',
+    scope: 'none',
     response: ComputersSchema,
   },
   'GET /api/machines': {
     summary: 'List the computers that a client can fail over to, starting with this one',
     audience: 'party',
+    scope: 'none',
     response: MachinesSchema,
   },
 } as const satisfies Routes;

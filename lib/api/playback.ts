@@ -339,23 +339,27 @@ export const playbackRoutes = {
   'GET /api/queues': {
     summary: 'List current and recent queues with their devices, most recent first',
     audience: 'listener',
+    scope: 'limit',
     response: QueuesSchema,
   },
   'GET /api/queues/:person/:id': {
     summary: 'Show a queue with the IDs of its songs',
     audience: 'listener',
+    scope: 'limit',
     params: QueueParamsSchema,
     response: QueueSchema,
   },
   'GET /api/queues/:person/:id/songs': {
     summary: 'List the songs in a queue, except those no longer in the library',
     audience: 'listener',
+    scope: 'limit',
     params: QueueParamsSchema,
     response: QueueSongsSchema,
   },
   'GET /api/queues/:person/:id/entries': {
     summary: 'Show a queue with one page of its entries',
     audience: 'listener',
+    scope: 'limit',
     params: QueueParamsSchema,
     query: input(
       {},
@@ -370,6 +374,7 @@ export const playbackRoutes = {
   'POST /api/queues/:person/:id': {
     summary: 'Play, pause, seek, edit the queue or move playback to other devices. Omitted fields are unchanged.',
     audience: 'listener',
+    scope: 'limit',
     params: QueueParamsSchema,
     body: QueueUpdateSchema,
     bodyBytesMax: QUEUE_BODY_BYTES_MAX,
@@ -378,6 +383,7 @@ export const playbackRoutes = {
   'GET /api/autoplay': {
     summary: "Show whether a profile's queues continue with similar songs when they end",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: object(
       { isOn: flag },
@@ -387,23 +393,27 @@ export const playbackRoutes = {
   'POST /api/autoplay': {
     summary: 'Turn autoplay on or off for a profile',
     audience: 'listener',
+    scope: 'limit',
     body: input({ profile, isOn: flag }),
     response: WrittenSchema,
   },
   'GET /api/devices': {
     summary: 'List online devices: open web players, computers acting as speakers, and network speakers',
     audience: 'listener',
+    scope: 'limit',
     response: DevicesSchema,
   },
   'GET /api/devices/:id': {
     summary: 'Show the name and volume of a device, online or offline',
     audience: 'listener',
+    scope: 'limit',
     params: DeviceParamsSchema,
     response: KnownDeviceSchema,
   },
   'GET /api/devices/:id/sound': {
     summary: "Ask a speaker whether it is playing. The answer is 'unknown' for devices that can't be asked.",
     audience: 'member',
+    scope: 'limit',
     params: DeviceParamsSchema,
     response: object({ sound: oneOf(['audible', 'muted', 'silent', 'unknown']) }),
   },
@@ -411,6 +421,7 @@ export const playbackRoutes = {
     summary:
       "Report a device's offset from the expected playback position. Only for devices connected to this computer.",
     audience: 'listener',
+    scope: 'limit',
     params: DeviceParamsSchema,
     body: input({}, { offMs: number({ description: 'Omitted by a device that is playing on its own' }) }),
     response: OkSchema,
@@ -419,6 +430,7 @@ export const playbackRoutes = {
   'POST /api/devices/:id': {
     summary: 'Rename or hide a device, or set its volume. Omitted fields are unchanged.',
     audience: 'member',
+    scope: 'limit',
     params: DeviceParamsSchema,
     body: input(
       {},
@@ -439,11 +451,13 @@ export const playbackRoutes = {
   'GET /api/network-speakers': {
     summary: 'Show whether discovery of network speakers is on, and list the hidden ones',
     audience: 'member',
+    scope: 'none',
     response: NetworkSpeakersSchema,
   },
   'POST /api/network-speakers': {
     summary: 'Turn discovery of network speakers on or off for all computers',
     audience: 'member',
+    scope: 'none',
     body: input({ isOn: flag }),
     response: WrittenSchema,
   },

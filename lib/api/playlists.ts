@@ -208,12 +208,14 @@ export const placementRoutes = {
   'GET /api/playlists/placements': {
     summary: 'List the playlists that you have pinned, hidden, put in a folder or played',
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: array(PlacementSchema),
   },
   'POST /api/playlists/placements': {
     summary: 'Pin or hide playlists in your library, or put them in a folder. Omitted fields are unchanged.',
     audience: 'member',
+    scope: 'limit',
     body: input(
       {
         profile,
@@ -237,6 +239,7 @@ export const playlistRoutes = {
   'GET /api/playlists': {
     summary: 'List the playlists of one profile or of all profiles',
     audience: 'listener',
+    scope: 'limit',
     query: input(
       {},
       {
@@ -256,12 +259,14 @@ export const playlistRoutes = {
   'POST /api/playlists': {
     summary: 'Create a playlist',
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, name }, { songs: songIds, rules, visibility, comment, clientId, networkTag }),
     response: CreatedSchema,
   },
   'GET /api/playlists/:id': {
     summary: 'Get a playlist with its songs (paginated)',
     audience: 'listener',
+    scope: 'limit',
     params: ParamsSchema,
     query: input({}, { ...paging, ...sortAndFilter }),
     response: PlaylistPageSchema,
@@ -269,6 +274,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/add': {
     summary: 'Add songs to a playlist',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input(
       {},
@@ -299,6 +305,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/duplicates': {
     summary: 'Check which of some songs a playlist already contains, from any album and in any encoding',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ songs: songIds }),
     response: object({ songs: array(id) }),
@@ -306,6 +313,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/remove': {
     summary: 'Remove items from a playlist',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input(
       {
@@ -323,6 +331,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/move': {
     summary: 'Move an item within its playlist',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ item: itemId, to: { ...index, description: 'Index of the item after the move' } }),
     response: WrittenSchema,
@@ -330,6 +339,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/rename': {
     summary: 'Rename a playlist',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ name }),
     response: WrittenSchema,
@@ -337,6 +347,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/comment': {
     summary: "Change a playlist's description",
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ comment }),
     response: WrittenSchema,
@@ -344,6 +355,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/cover': {
     summary: "Upload or remove a playlist's cover",
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({
       cover: orNull(string({ description: 'Base64-encoded image (JPEG, PNG or WebP). Null removes the cover.' })),
@@ -354,6 +366,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/visibility': {
     summary: 'Change who can see and edit a playlist. Only its owner can do this.',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ profile, visibility }),
     response: WrittenSchema,
@@ -361,6 +374,7 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/rules': {
     summary: 'Change the rules of a smart playlist',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({ rules }),
     response: WrittenSchema,
@@ -368,18 +382,21 @@ export const playlistRoutes = {
   'POST /api/playlists/:id/detach': {
     summary: 'Stop a playlist from following its file. It keeps its songs, which can then be edited.',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     response: WrittenSchema,
   },
   'POST /api/playlists/preview': {
     summary: 'Preview the songs that smart playlist rules would match, without saving them',
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, rules }, { limit: paging.limit }),
     response: PreviewSchema,
   },
   'POST /api/playlists/:id/delete': {
     summary: 'Delete a playlist for everyone. It can be restored for 30 days.',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     body: input({}, { profile }),
     response: WrittenSchema,
@@ -387,11 +404,13 @@ export const playlistRoutes = {
   'GET /api/playlists/deleted': {
     summary: 'List the playlists that were deleted in the last 30 days, the latest first',
     audience: 'member',
+    scope: 'limit',
     response: array(DeletedPlaylistSchema),
   },
   'POST /api/playlists/:id/restore': {
     summary: 'Restore a deleted playlist. It gets a new ID.',
     audience: 'member',
+    scope: 'limit',
     params: ParamsSchema,
     response: extend(WrittenSchema, { id, name: text }),
   },

@@ -148,24 +148,28 @@ export const playRoutes = {
   'GET /api/plays': {
     summary: 'List the songs a profile has played, with play counts, most played first',
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }, paging),
     response: PlaysSchema,
   },
   'POST /api/plays': {
     summary: 'Record that a song was played',
     audience: 'listener',
+    scope: 'unlimited',
     body: HeardBodySchema,
     response: WrittenSchema,
   },
   'POST /api/skips': {
     summary: 'Record that a listener skipped a song',
     audience: 'listener',
+    scope: 'unlimited',
     body: HeardBodySchema,
     response: WrittenSchema,
   },
   'GET /api/bookmarks': {
     summary: 'List the positions at which a profile stopped listening, most recent first',
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: object(
       { bookmarks: array(BookmarkSchema) },
@@ -175,6 +179,7 @@ export const playRoutes = {
   'POST /api/bookmarks': {
     summary: 'Save positions in audiobooks and long recordings, or mark them as finished. Other songs are ignored.',
     audience: 'listener',
+    scope: 'unlimited',
     body: input(
       { profile, places: array(PlaceSchema, { maxItems: PLACES_MAX }) },
       {
@@ -188,18 +193,21 @@ export const playRoutes = {
   'GET /api/history': {
     summary: "Show whether a profile's listening history may be used for recommendations",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: HistorySchema,
   },
   'GET /api/history/recent': {
     summary: 'List the songs and albums that a profile has played, most recent first',
     audience: 'listener',
+    scope: 'chosen',
     query: input({ profile }, { limit }),
     response: RecentSchema,
   },
   'GET /api/history/top': {
     summary: "List a profile's most played songs, artists and albums in a period",
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       { profile },
       {
@@ -213,24 +221,28 @@ export const playRoutes = {
   'POST /api/history': {
     summary: "Set whether a profile's listening history may be used for recommendations",
     audience: 'listener',
+    scope: 'limit',
     body: input({ profile, counts: flag }),
     response: WrittenSchema,
   },
   'POST /api/history/forget': {
     summary: "Clear a profile's listening history, including skips. In an open house, this needs the computer's login.",
     audience: 'listener',
+    scope: 'limit',
     body: input({ profile }),
     response: WrittenSchema,
   },
   'GET /api/privacy': {
     summary: "Show whether a profile's listening is private, and which computers ignore privacy settings",
     audience: 'listener',
+    scope: 'none',
     query: input({ profile }),
     response: PrivacySchema,
   },
   'POST /api/privacy': {
     summary: "Set whether a profile's listening is private",
     audience: 'listener',
+    scope: 'none',
     body: input({ profile, privateListening }),
     response: WrittenSchema,
   },

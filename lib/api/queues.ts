@@ -21,12 +21,14 @@ export const queueRoutes = {
   'GET /api/playback-sessions': {
     summary: "List the queue and playback position of each of a profile's devices",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: PlaybackSessionsSchema,
   },
   'POST /api/playback-sessions': {
     summary: "Save a device's queue and playback position",
     audience: 'listener',
+    scope: 'limit',
     body: PlaybackSessionBodySchema,
     bodyBytesMax: QUEUE_BODY_BYTES_MAX,
     response: WrittenSchema,

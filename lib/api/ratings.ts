@@ -19,12 +19,14 @@ export const ratingRoutes = {
   'GET /api/ratings': {
     summary: "List a profile's rated songs, highest rated first",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }, { ...paging, song: { ...songId, description: 'List only the rating of this song' } }),
     response: RatingsSchema,
   },
   'POST /api/ratings': {
     summary: 'Rate a song, or remove its rating',
     audience: 'member',
+    scope: 'limit',
     body: input({ profile, song: songId, rating }),
     response: WrittenSchema,
   },

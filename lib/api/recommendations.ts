@@ -113,6 +113,7 @@ export const recommendationRoutes = {
   'GET /api/songs/:id/similar': {
     summary: 'List similar songs, each with a reason',
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     query: input({}, listOptions),
     response: SuggestionsSchema,
@@ -120,6 +121,7 @@ export const recommendationRoutes = {
   'GET /api/songs/:id/path': {
     summary: 'List songs that form a gradual transition from this song to another',
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     query: input({ to: { ...songId, description: 'Song at the end of the path' } }, listOptions),
     response: SuggestionsSchema,
@@ -127,6 +129,7 @@ export const recommendationRoutes = {
   'GET /api/artists/:id/top': {
     summary: "List an artist's most played songs, without other people's private listening",
     audience: 'listener',
+    scope: 'chosen',
     params: ArtistParamsSchema,
     query: input({}, listOptions),
     response: array(SongSchema),
@@ -134,6 +137,7 @@ export const recommendationRoutes = {
   'POST /api/radio': {
     summary: 'Get the next songs for a radio. For endless playback, call again with the songs played so far.',
     audience: 'listener',
+    scope: 'limit',
     body: input(
       {
         from: array(radioSeed, {
@@ -164,12 +168,14 @@ export const recommendationRoutes = {
   'GET /api/mixes': {
     summary: "List today's mixes for a profile",
     audience: 'listener',
+    scope: 'chosen',
     query: input({ profile }, { library: mixLibrary }),
     response: MixesSchema,
   },
   'GET /api/mixes/:id': {
     summary: 'Get a mix with its songs',
     audience: 'listener',
+    scope: 'chosen',
     params: input({ id: string({ pattern: '^[a-z0-9-]{1,64}$' }) }),
     query: input({ profile }, { library: mixLibrary }),
     response: MixSchema,
@@ -177,6 +183,7 @@ export const recommendationRoutes = {
   'GET /api/charts': {
     summary: 'List the most played music across all computers',
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       {

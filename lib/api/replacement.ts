@@ -21,23 +21,27 @@ export const replacementRoutes = {
   'GET /api/replacement': {
     summary: 'Show the offline computer that this one is replacing, or may replace; null if there is none',
     audience: 'machine',
+    scope: 'none',
     response: nullable(ReplacementSchema),
   },
   'POST /api/replacement': {
     summary: "Take over an offline computer's alarms, and start restoring its music into a folder, which gets shared",
     audience: 'machine',
+    scope: 'none',
     body: input({ peer: peerId, to: diskPath }),
     response: OkSchema,
   },
   'POST /api/replacement/decline': {
     summary: 'Keep an offline computer, and stop asking about it. Restored files and moved alarms stay.',
     audience: 'machine',
+    scope: 'none',
     body: input({ peer: peerId }),
     response: OkSchema,
   },
   'POST /api/replacement/finish': {
     summary: "Forget the replaced computer. If it could reset passwords, this also requires an owner's login.",
     audience: 'machine',
+    scope: 'none',
     body: input({ peer: peerId, missing: { ...count, description: 'The number of missing files that you accept' } }),
     response: OkSchema,
   },

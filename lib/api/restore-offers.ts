@@ -35,12 +35,14 @@ export const restoreOfferRoutes = {
   'GET /api/restore/disks': {
     summary: 'Compare the backups on connected disks, or those in one folder, with the library. It writes nothing.',
     audience: 'machine',
+    scope: 'none',
     query: input({}, { from: diskPath }),
     response: RestoreDisksSchema,
   },
   'POST /api/restore/disks/dismiss': {
     summary: 'Stop offering a backup, until the next restore of its library',
     audience: 'machine',
+    scope: 'none',
     body: input({ from: diskPath }),
     response: RestoreDisksSchema,
   },

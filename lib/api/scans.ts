@@ -23,12 +23,14 @@ export const scanRoutes = {
   'GET /api/scans': {
     summary: 'List the computers whose music is not all in the library yet. Rescans of a few files are left out.',
     audience: 'listener',
+    scope: 'none',
     response: object({ scans: array(ScanSchema) }),
   },
   'POST /api/scans/first': {
     summary:
       'Scan the files that match a search next. Unless the library has an exact match, wait a few seconds for the first.',
     audience: 'listener',
+    scope: 'none',
     uncounted: true,
     body: input(
       { q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for' }) },

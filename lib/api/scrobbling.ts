@@ -34,12 +34,14 @@ export const scrobblingRoutes = {
   'GET /api/scrobbling': {
     summary: 'List your scrobbling connections',
     audience: 'member',
+    scope: 'none',
     query: input({ profile }),
     response: array(ConnectionSchema),
   },
   'POST /api/scrobbling/connect': {
     summary: "Send your plays from this computer. Needs your account or the computer's login.",
     audience: 'member',
+    scope: 'none',
     body: input(
       { profile, service },
       { url: string({ maxLength: URL_CHARACTERS_MAX }), token: secret, apiKey: secret, apiSecret: secret },
@@ -49,12 +51,14 @@ export const scrobblingRoutes = {
   'POST /api/scrobbling/finish': {
     summary: 'Finish connecting to Last.fm, if access has been granted',
     audience: 'member',
+    scope: 'none',
     body: input({ profile }),
     response: object({ connected: flag }),
   },
   'POST /api/scrobbling/disconnect': {
     summary: "Stop sending your plays to one service, or to all. Needs your account or the computer's login.",
     audience: 'member',
+    scope: 'none',
     body: input({ profile }, { service }),
     response: WrittenSchema,
   },

@@ -42,6 +42,7 @@ export const searchRoutes = {
   'GET /api/search': {
     summary: 'Search for songs that match all the words, best matches first',
     audience: 'listener',
+    scope: 'limit',
     query: input(
       {},
       {

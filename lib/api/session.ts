@@ -65,6 +65,7 @@ export const sessionRoutes = {
   'GET /login': {
     summary: 'Log in with a single-use link. Sets the session cookie and redirects to the web app.',
     audience: 'anybody',
+    scope: 'none',
     query: input({ token: string({ maxLength: 128 }) }),
     status: 303,
     noHead: true,
@@ -72,6 +73,7 @@ export const sessionRoutes = {
   'POST /api/login': {
     summary: 'Log in to a private network with a name and password. Sets a cookie that is valid on all its computers.',
     audience: 'anybody',
+    scope: 'none',
     body: LoginBodySchema,
     response: LoginSchema,
     uncounted: true,
@@ -79,6 +81,7 @@ export const sessionRoutes = {
   'POST /api/logout': {
     summary: 'Log this browser out on all computers',
     audience: 'anybody',
+    scope: 'none',
     query: input(
       {},
       { only: { ...choice(['computer']), description: "End only the computer's own login, and keep the account" } },
@@ -88,26 +91,31 @@ export const sessionRoutes = {
   'POST /api/logout/others': {
     summary: "End this computer's login in all other browsers. Accounts stay logged in, and the token keeps working.",
     audience: 'machine',
+    scope: 'none',
     response: OkSchema,
   },
   'GET /api/session': {
     summary: "Show this client's permissions",
     audience: 'anybody',
+    scope: 'none',
     response: SessionSchema,
   },
   'POST /api/login-link': {
     summary: 'Create a link that logs in one browser',
     audience: 'owner',
+    scope: 'none',
     response: LoginLinkSchema,
   },
   'POST /api/login-link/computer': {
     summary: "Create a link that gives one browser this computer's login, and the account of the person who is asking",
     audience: 'machine',
+    scope: 'none',
     response: extend(LoginLinkSchema, { host: { ...text, description: "This computer's own .local name" } }),
   },
   'POST /api/login-link/own': {
     summary: 'Create a link that logs one browser in to this computer as the person who is asking',
     audience: 'listener',
+    scope: 'none',
     query: input({}, { sameBrowser: { ...flag, description: 'Continue this session, instead of starting a new one' } }),
     response: LoginLinkSchema,
   },

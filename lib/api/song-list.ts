@@ -78,6 +78,7 @@ export const songListRoutes = {
   'GET /api/songs': {
     summary: 'List all songs, sorted and paginated',
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       {
@@ -92,12 +93,14 @@ export const songListRoutes = {
   'GET /api/songs/ids': {
     summary: 'List the IDs of up to 10,000 songs of a song list, for example to queue them',
     audience: 'listener',
+    scope: 'chosen',
     query: input({}, { ...list, order, forShuffle, offset: { ...count, description: 'Default: 0' } }),
     response: object({ total: count, songs: array(songId, { maxItems: PLAYLIST_ITEMS_MAX }) }),
   },
   'GET /api/songs/letters': {
     summary: 'Get the offset of each initial letter in a song list',
     audience: 'listener',
+    scope: 'chosen',
     query: input({}, { ...list, order: { ...choice(['title', 'artist', 'album']), description: 'Default: title' } }),
     response: SongLettersSchema,
   },

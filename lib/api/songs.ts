@@ -179,6 +179,7 @@ export const songRoutes = {
   'POST /api/songs/files': {
     summary: "List the files of songs in every computer's music folders, in all encodings. Copies are left out.",
     audience: 'listener',
+    scope: 'limit',
     body: input({ songs: songIds }),
     response: object({ files: array(SongFileSchema) }),
     uncounted: true,
@@ -186,12 +187,14 @@ export const songRoutes = {
   'GET /api/songs/:id': {
     summary: 'Get a song',
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     response: object(songFields, { ...optionalSongFields, chapters }),
   },
   'GET /api/songs/:id/audio': {
     summary: 'Stream a song, or download its original file',
     audience: 'listener',
+    scope: 'limit',
     params: SongParamsSchema,
     query: input(
       {},
@@ -215,29 +218,34 @@ export const songRoutes = {
   'GET /api/transcoding': {
     summary: 'List the formats that this computer can transcode songs to',
     audience: 'listener',
+    scope: 'none',
     response: object({ formats: { ...texts, description: 'Empty if ffmpeg is not installed' } }),
   },
   'GET /api/speed-test': {
     summary: 'Download random bytes, to measure the connection to this computer',
     audience: 'listener',
+    scope: 'none',
     query: input({ bytes: integer({ minimum: 1, maximum: SPEED_TEST_BYTES_MAX }) }),
     type: 'application/octet-stream',
   },
   'GET /api/sample': {
     summary: 'Play the generated sample tune, while the library is empty',
     audience: 'listener',
+    scope: 'none',
     type: 'audio/*',
     audio: true,
   },
   'POST /api/play': {
     summary: 'Create a temporary URL for one player to play one song. The URL grants access to nothing else.',
     audience: 'listener',
+    scope: 'limit',
     body: input({ song: songId }, { file: fileId, original: flag, format, ...transcoding, next: songId }),
     response: PlayUrlSchema,
   },
   'GET /play/:key': {
     summary: 'Play the song chosen with POST /api/play or POST /api/renderer-media',
     audience: 'anybody',
+    scope: 'none',
     params: input({ key: string({ pattern: '^[0-9a-f]{48}(\\.[0-9A-Za-z]{1,16})?$' }) }),
     type: 'audio/*',
     audio: true,
@@ -257,6 +265,7 @@ export const rendererRoutes = {
     summary:
       'Create temporary URLs at which one network speaker gets one song, in a format that it plays, and its cover',
     audience: 'machine',
+    scope: 'none',
     body: input(
       {
         song: songId,
@@ -276,6 +285,7 @@ export const rendererRoutes = {
   'GET /play/:key/cover.jpg': {
     summary: 'Get the cover of the song chosen with POST /api/renderer-media',
     audience: 'anybody',
+    scope: 'none',
     params: input({ key: string({ pattern: '^[0-9a-f]{48}$' }) }),
     type: 'image/*',
   },

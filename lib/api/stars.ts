@@ -36,12 +36,14 @@ export const starRoutes = {
   'GET /api/stars': {
     summary: "List a profile's liked songs, albums and artists, most recent first",
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }, paging),
     response: StarsSchema,
   },
   'GET /api/stars/ids': {
     summary: 'List the IDs of everything that a profile likes',
     audience: 'listener',
+    scope: 'limit',
     query: input({ profile }),
     response: object({
       songs: array(id, { description: 'Every ID of each liked recording, in no particular order' }),
@@ -52,6 +54,7 @@ export const starRoutes = {
   'POST /api/stars': {
     summary: 'Like or unlike songs, albums and artists',
     audience: 'member',
+    scope: 'limit',
     body: input(
       { profile, starred: flag },
       {

@@ -21,11 +21,13 @@ export const startAtLoginRoutes = {
   'GET /api/start-at-login': {
     summary: 'Show whether spotify-peer starts at login. Unavailable in a container, or beside a different service.',
     audience: 'machine',
+    scope: 'none',
     response: StartAtLoginSchema,
   },
   'POST /api/start-at-login': {
     summary: "Register or remove the user's service for this data folder, without starting or stopping anything",
     audience: 'machine',
+    scope: 'none',
     body: input({ isOn: flag }),
     response: StartAtLoginSchema,
   },

@@ -13,12 +13,14 @@ export const stationRelayRoutes = {
   'GET /api/stations/:id/audio': {
     summary: "Stream a station. To play it on a device, put its ID in a queue in place of a song's.",
     audience: 'listener',
+    scope: 'none',
     params: input({ id: songId }),
     type: 'audio/*',
   },
   'GET /api/stations/:id/now': {
     summary: 'Get the current title of a station that is playing',
     audience: 'listener',
+    scope: 'none',
     params: input({ id: songId }),
     response: NowPlayingSchema,
   },

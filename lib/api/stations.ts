@@ -19,11 +19,13 @@ export const stationRoutes = {
   'GET /api/stations': {
     summary: 'List the internet radio stations',
     audience: 'listener',
+    scope: 'none',
     response: array(StationSchema),
   },
   'POST /api/stations': {
     summary: 'Add a station, unless its address is listed. Only owners may enter a local address.',
     audience: 'member',
+    scope: 'none',
     body: input({ name, url }, { homePage: url, publicOnly }),
     response: object(
       { id, acknowledged },
@@ -33,14 +35,22 @@ export const stationRoutes = {
   'POST /api/stations/:id/edit': {
     summary: 'Edit a station, which keeps its ID',
     audience: 'member',
+    scope: 'none',
     params,
     body: input({}, { name, url, homePage: url }),
     response: object({ id, acknowledged }),
   },
-  'POST /api/stations/:id/remove': { summary: 'Remove a station', audience: 'member', params, response: WrittenSchema },
+  'POST /api/stations/:id/remove': {
+    summary: 'Remove a station',
+    audience: 'member',
+    scope: 'none',
+    params,
+    response: WrittenSchema,
+  },
   'POST /api/stations/import': {
     summary: 'Add the stations in an M3U or PLS file',
     audience: 'member',
+    scope: 'none',
     bodyBytesMax: Math.ceil((STATION_PLAYLIST_BYTES_MAX * 4) / 3) + 1_024,
     body: input({ content: { ...text, description: 'Base64-encoded file content' } }),
     response: object({
@@ -53,6 +63,7 @@ export const stationRoutes = {
   'POST /api/stations/search': {
     summary: 'Search the Radio Browser directory. This sends the words to the internet.',
     audience: 'member',
+    scope: 'none',
     body: input({ words: name }),
     response: array(FoundSchema),
   },

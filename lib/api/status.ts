@@ -473,41 +473,49 @@ export const statusRoutes = {
   'GET /healthz': {
     summary: 'Check that this computer is responding',
     audience: 'anybody',
+    scope: 'none',
     type: 'text/plain',
   },
   'GET /metrics': {
     summary: "Get this computer's metrics in Prometheus format",
     audience: 'listener',
+    scope: 'none',
     type: 'text/plain',
   },
   'GET /api/status': {
     summary: 'Show the status of this computer: members, roles, catalog and cache',
     audience: 'listener',
+    scope: 'none',
     response: StatusSchema,
   },
   'GET /api/roles': {
     summary: 'List all roles with their holders on this local network, checking the health of each service',
     audience: 'listener',
+    scope: 'none',
     response: RolesSchema,
   },
   'GET /api/work': {
     summary: "List this computer's unfinished background work",
     audience: 'machine',
+    scope: 'none',
     response: WorkSchema,
   },
   'GET /api/files': {
     summary: 'List the files on this computer that cannot be shared, with the reasons',
     audience: 'owner',
+    scope: 'none',
     response: FilesSchema,
   },
   'GET /api/files/other': {
     summary: "List the files in this computer's music folders that no backup disk has, apart from songs",
     audience: 'machine',
+    scope: 'none',
     response: array(text),
   },
   'GET /api/openapi.json': {
     summary: 'Get this API description',
     audience: 'listener',
+    scope: 'none',
     type: 'application/json',
   },
 } as const satisfies Routes;

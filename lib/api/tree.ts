@@ -40,12 +40,14 @@ export const treeRoutes = {
   'GET /api/tree': {
     summary: 'Open a shown folder (paginated). Pages run through its subfolders, and then its songs.',
     audience: 'listener',
+    scope: 'chosen',
     query: input({}, folderAndPage),
     response: FolderPageSchema,
   },
   'GET /api/tree/songs': {
     summary: "List a shown folder's own songs, and then those of each subfolder. Each song is listed once.",
     audience: 'listener',
+    scope: 'chosen',
     query: input(
       {},
       { ...folderAndPage, shuffle: { ...flag, description: 'Whether to draw `limit` of the songs at random' } },

@@ -141,22 +141,26 @@ export const uploadRoutes = {
   'GET /api/inbox': {
     summary: 'Show the folder in which this computer accepts uploads',
     audience: 'machine',
+    scope: 'none',
     response: InboxSettingSchema,
   },
   'POST /api/inbox': {
     summary: 'Accept uploads into a folder, which is created and shared if necessary, or with null stop accepting them',
     audience: 'machine',
+    scope: 'none',
     body: input({ path: orNull(diskPath) }, { quotaBytes: size }),
     response: InboxSettingSchema,
   },
   'GET /api/uploads': {
     summary: 'List the computers that accept uploads, and who has added what. A `catalog` event follows each change.',
     audience: 'listener',
+    scope: 'none',
     response: UploadsSchema,
   },
   'POST /api/uploads': {
     summary: "Start an upload, or return this person's unfinished upload of the same files",
     audience: 'member',
+    scope: 'none',
     body: input({ profile, files: OfferedFilesSchema }, { inbox: peerId }),
     bodyBytesMax: 1_000_000,
     response: UploadSchema,
@@ -164,6 +168,7 @@ export const uploadRoutes = {
   'POST /api/uploads/:id/files/:index': {
     summary: "Append bytes to a file. They are ignored unless `offset` equals the file's `receivedBytes`.",
     audience: 'member',
+    scope: 'none',
     params: input({ id: uploadId, index: count }),
     query: input({ offset: size }),
     upload: true,
@@ -173,18 +178,21 @@ export const uploadRoutes = {
   'POST /api/uploads/:id/finish': {
     summary: 'Check the uploaded files and add them to the library. The work continues after the response.',
     audience: 'member',
+    scope: 'none',
     params,
     response: UploadSchema,
   },
   'GET /api/uploads/:id': {
     summary: "Show an upload's progress and results. Once it is done, this has its copies verified.",
     audience: 'member',
+    scope: 'none',
     params,
     response: UploadSchema,
   },
   'POST /api/uploads/:id/cancel': {
     summary: 'Cancel an unfinished upload, and delete what has arrived',
     audience: 'member',
+    scope: 'none',
     params,
     response: OkSchema,
   },
@@ -193,6 +201,7 @@ export const uploadRoutes = {
       'Move the unchanged files that an upload added to the trash. For its uploader or an owner, who in an open house ' +
       "need its `undoKey` or a computer's login.",
     audience: 'member',
+    scope: 'none',
     params,
     body: input({}, { undoKey }),
     response: TrashOutcomeSchema,
@@ -200,6 +209,7 @@ export const uploadRoutes = {
   'POST /api/files/delete': {
     summary: "Move files of this computer to the trash, as POST /api/songs/files lists them. None goes if any can't.",
     audience: 'machine',
+    scope: 'limit',
     body: input({ computer: peerId, files: array(ChosenFileSchema, { minItems: 1, maxItems: UPLOAD_FILES_MAX }) }),
     bodyBytesMax: 1_000_000,
     response: TrashOutcomeSchema,

@@ -13,6 +13,7 @@ import type { Outsiders } from './auth/outsiders.ts';
 import type { PlayUrls } from '../streaming/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
+import type { RequestScope } from './request-scope.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 
 /** State shared by all requests to one server. */
@@ -36,6 +37,8 @@ export interface RouteCall<R> extends RouteContext {
   readonly body: Validated<R, 'body'>;
   /** The person that `body.profile` names. The caller may act as them. */
   readonly who: Validated<R, 'body'> extends { readonly profile: string } ? NamedProfile : NamedProfile | undefined;
+  /** The way to the library, for routes that declare a scope which limits them. */
+  readonly scope: R extends { readonly scope: 'chosen' | 'limit' } ? RequestScope : undefined;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
 }

@@ -6,14 +6,15 @@ import { otherSongsIdOf } from '../../storage/library/names.ts';
 import { toArtistJson } from './album-json.ts';
 import { followingByKey } from './following.ts';
 import {
+  artistsApart,
   coversMusic,
   type LibraryScope,
   scopeKey,
   SCOPES_MAX,
-  type ScopeTests,
   tracksApart,
   within,
 } from './libraries.ts';
+import type { Scope } from './scope.ts';
 
 export interface ArtistFilter {
   readonly libraries?: LibraryScope | undefined;
@@ -22,16 +23,6 @@ export interface ArtistFilter {
 
 /** Each scope has a list of all its artists, and one of its album artists. */
 const artistLists = followingByKey<readonly Artist[]>(2 * SCOPES_MAX);
-
-/** The artists who are named on a track that isn't in Music. All others are in Music alone, and need no test. */
-function artistsApart(library: Library): ReadonlySet<Artist> {
-  const credited = new Set<Artist>();
-  for (const row of tracksApart(library).keys()) {
-    const { artists, albumArtists } = library.glanceAtRow(row);
-    for (const { of } of [...artists, ...albumArtists]) credited.add(of);
-  }
-  return credited;
-}
 
 function filterArtists(library: Library, { libraries, albumArtists }: ArtistFilter): readonly Artist[] {
   const apart = libraries ? artistsApart(library) : new Set<Artist>();
@@ -56,22 +47,24 @@ export function selectArtists(library: Library, filter: ArtistFilter): readonly 
   return artistLists(library, `${scopeKey(libraries)} ${albumArtists}`, { build, update: build });
 }
 
-/** The tests for an artist's own page. A direct link isn't filtered, so an artist outside the scope is shown whole. */
-export function withinForArtist(artist: Artist, library: Library, libraries: LibraryScope | undefined): ScopeTests {
-  const covers = within(library, libraries);
-  return covers.artist(artist) ? covers : within(library, undefined);
+/** The libraries that an artist's own page shows. A link to an artist of another library opens within the limit.
+ *  @returns null if the artist is outside the limit */
+export function librariesOfPage(artist: Artist, library: Library, scope: Scope): LibraryScope | undefined | null {
+  if (within(library, scope.listed).artist(artist)) return scope.listed;
+  return within(library, scope.limit).artist(artist) ? scope.limit : null;
 }
 
 /** Gives an artist without a cover a `songCover` from one of their songs. The lowest cover id wins, so that all
  *  computers choose the same one. */
-export function withSongCover(artist: Artist, library: Library): ArtistJson {
-  const json = toArtistJson(artist, library);
+export function withSongCover(artist: Artist, library: Library, libraries: LibraryScope | undefined): ArtistJson {
+  const json = toArtistJson(artist, library, libraries);
   if (json.cover !== null) return json;
 
+  const isCovered = within(library, libraries).track;
   let songCover = '';
   for (const song of artist.songs) {
     const cover = song.album?.of.cover || song.cover;
-    if (cover && (songCover === '' || cover < songCover)) songCover = cover;
+    if (cover && (songCover === '' || cover < songCover) && isCovered(song)) songCover = cover;
   }
   return songCover === '' ? json : { ...json, songCover };
 }

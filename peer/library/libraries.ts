@@ -101,8 +101,8 @@ export const tracksApart: (library: Library) => ReadonlyMap<number, readonly num
   update: (apart, changes, library) => placeTracks(apart, changedRows(changes), library),
 });
 
-/** The libraries that an album's tracks are in, apart from Music, and the number of those tracks. */
-type AlbumsApart = Map<Album, { readonly ids: Set<number>; tracks: number }>;
+/** An album's tracks that aren't in Music: their number, the libraries that have some, and those that have all. */
+type AlbumsApart = Map<Album, { tracks: number; readonly ids: Set<number>; shared: readonly number[] }>;
 
 function findAlbumsApart(library: Library): AlbumsApart {
   const albums: AlbumsApart = new Map();
@@ -111,8 +111,9 @@ function findAlbumsApart(library: Library): AlbumsApart {
     const album = track.album?.of ?? library.otherSongs(otherSongsIdOf(track.artists[0]?.of.id));
     if (!album) continue;
 
-    const apart = albums.getOrInsertComputed(album, () => ({ ids: new Set(), tracks: 0 }));
+    const apart = albums.getOrInsertComputed(album, () => ({ tracks: 0, ids: new Set(), shared: ids }));
     apart.tracks += 1;
+    if (apart.shared !== ids) apart.shared = apart.shared.filter((id) => ids.includes(id));
     for (const id of ids) apart.ids.add(id);
   }
   return albums;
@@ -123,9 +124,42 @@ const albumsApart = following({ build: findAlbumsApart, update: (_, __, library)
 const namedLibrariesHaveAllMusic = (library: Library): boolean =>
   !library.named.isEmpty && tracksApart(library).size === library.size;
 
-/** @param track a listed track, rather than another encoding of one */
-export const librariesOfTrack = (library: Library, track: LibrarySong): readonly number[] =>
-  tracksApart(library).get(track.row) ?? IN_MUSIC;
+/** @param song any encoding of the track */
+export const librariesOfTrack = (library: Library, song: LibrarySong): readonly number[] =>
+  tracksApart(library).get(song.trackRow) ?? IN_MUSIC;
+
+function findArtistsApart(library: Library): ReadonlySet<Artist> {
+  const credited = new Set<Artist>();
+  for (const row of tracksApart(library).keys()) {
+    const { artists, albumArtists } = library.glanceAtRow(row);
+    for (const { of } of [...artists, ...albumArtists]) credited.add(of);
+  }
+  return credited;
+}
+
+/** The artists who are named on a track that isn't in Music. All others are in Music alone, and need no test. */
+export const artistsApart: (library: Library) => ReadonlySet<Artist> = following({
+  build: findArtistsApart,
+  update: (_, __, library) => findArtistsApart(library),
+});
+
+/** Whether all of an album's tracks are in some libraries. False may also mean that each track has to be tested. */
+export function hasWholeAlbum(library: Library, scope: LibraryScope | undefined, album: Album): boolean {
+  const ids = scope?.ids;
+  if (ids === undefined) return true;
+
+  const apart = albumsApart(library).get(album);
+  const hasMusic = ids.includes(MUSIC) || apart?.tracks === album.songs.size;
+  return hasMusic && (apart?.shared.some((id) => ids.includes(id)) ?? true);
+}
+
+/** Like `hasWholeAlbum`, for an artist's songs and albums. */
+export const hasWholeArtist = (library: Library, scope: LibraryScope | undefined, artist: Artist): boolean =>
+  scope?.ids === undefined || (scope.ids.includes(MUSIC) && !artistsApart(library).has(artist));
+
+/** The tracks of an album that are in some libraries. */
+export const tracksOn = (library: Library, scope: LibraryScope | undefined, album: Album): Iterable<LibrarySong> =>
+  hasWholeAlbum(library, scope, album) ? album.songs : [...album.songs].filter(within(library, scope).track);
 
 /** An album or artist is in every library that has one of its tracks. The tests are valid until the library changes. */
 export interface ScopeTests {

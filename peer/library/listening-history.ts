@@ -54,7 +54,7 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   return {
     firstPlayedAtMs: first === Infinity ? null : first,
     songs: [...songs.values()],
-    albums: Array.from(albums, toAlbumJson),
+    albums: Array.from(albums, (album) => toAlbumJson(album, library, undefined)),
   };
 }
 
@@ -87,9 +87,9 @@ export async function mostPlayedIn(
       return song ? [{ song, times }] : [];
     }),
     artists: highest(totals.artists, limit).map(({ thing, score }) => ({
-      artist: toArtistJson(thing, library),
+      artist: toArtistJson(thing, library, undefined),
       times: score,
     })),
-    albums: albums.map(({ thing, score }) => ({ album: toAlbumJson(thing), times: score })),
+    albums: albums.map(({ thing, score }) => ({ album: toAlbumJson(thing, library, undefined), times: score })),
   };
 }

@@ -61,7 +61,7 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
     }
     case 'albums': {
       const found = albumOrOthers(library, id);
-      const album = found && toAlbumJson(found);
+      const album = found && toAlbumJson(found, library, undefined);
       return album && { kind: 'album', href: `/albums/${album.id}`, name: album.name, cover: album.cover, album };
     }
     case 'artists': {
@@ -71,7 +71,7 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
           kind: 'artist',
           href: `/artists/${artist.id}`,
           name: artist.name,
-          cover: toArtistJson(artist, library).cover,
+          cover: toArtistJson(artist, library, undefined).cover,
         }
       );
     }

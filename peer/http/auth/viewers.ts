@@ -2,16 +2,20 @@
 import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
-import { librariesCovered, type LibraryRequest, type LibraryScope } from '../../library/libraries.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, Viewer } from '../../user-data/viewer.ts';
+import { openScope, type RequestScope } from '../request-scope.ts';
 import type { Access } from './access.ts';
 
 export interface Caller {
   readonly core: Core;
   readonly access: Access;
   readonly request: FastifyRequest;
+}
+
+export interface ScopedCaller extends Caller {
+  readonly scope: RequestScope;
 }
 
 /** Owners see no more than members do. */
@@ -33,13 +37,11 @@ export async function viewerOf(caller: Caller): Promise<Viewer> {
   return caller.core.people((people) => new Viewer(people, identity));
 }
 
-/** The libraries that a request covers, within the limit of the person who has logged in. */
-export async function librariesFor(caller: Caller, request?: LibraryRequest): Promise<LibraryScope | undefined> {
+/** A request's scope, within the limit of the person who has logged in. @param chosen the library that it names */
+export async function scopeFor(caller: Caller, chosen: number | undefined): Promise<RequestScope> {
   const identity = await identityOf(caller);
   const profile = identity.kind === 'unrestricted' ? undefined : identity.profile;
-  const { people } = await caller.core.session();
-  if (profile) await people.settled();
-  return librariesCovered(people, profile, request);
+  return openScope(caller.core, profile, chosen === undefined ? undefined : [chosen]);
 }
 
 export const isOwner = ({ access, core, request }: Caller): Promise<boolean> =>

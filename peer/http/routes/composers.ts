@@ -3,7 +3,6 @@ import type { ComposerJson, composerRoutes } from '../../../lib/api/composers.ts
 import type { Library } from '../../../storage/library/library.ts';
 import { matching } from '../../../storage/library/matching.ts';
 import { type Composer, composersOf, coverOf, songsBy } from '../../library/composers.ts';
-import { librariesFor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { found } from '../shared.ts';
 import { pageOf } from './library.ts';
@@ -15,12 +14,11 @@ function toComposerJson(composer: Composer, library: Library): ComposerJson {
 
 export const composerHandlers: Handlers<typeof composerRoutes> = {
   'GET /api/composers': async (call) => {
-    const { query, core } = call;
-    const scope = await librariesFor(call, query);
+    const { query, core, scope } = call;
     const library = await (await core.session()).catalog.soFar();
 
     const { offset, limit } = pageOf(query);
-    const all = matching(await composersOf(library, scope), query.q ?? '', library.version);
+    const all = matching(await composersOf(library, scope.listed), query.q ?? '', library.version);
     return {
       total: all.length,
       composers: all.slice(offset, offset + limit).map((one) => toComposerJson(one, library)),
@@ -28,16 +26,14 @@ export const composerHandlers: Handlers<typeof composerRoutes> = {
   },
 
   'GET /api/composers/:id': async (call) => {
-    const { params, query, core } = call;
-    const scope = await librariesFor(call, query);
-    const session = await core.session();
-    const library = await session.catalog.soFar();
+    const { params, query, core, scope } = call;
+    const library = await (await core.session()).catalog.soFar();
 
     const { offset, limit } = pageOf(query);
-    const composers = await composersOf(library, scope);
+    const composers = await composersOf(library, scope.listed);
     const composer = found(composers.find(({ id }) => id === params.id) ?? null, 'composer');
 
     const songs = songsBy(composer, library).slice(offset, offset + limit);
-    return { composer: toComposerJson(composer, library), songs: session.library.tracksOf(songs) };
+    return { composer: toComposerJson(composer, library), songs: scope.library.tracksOf(songs) };
   },
 };

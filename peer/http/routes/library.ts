@@ -1,7 +1,7 @@
 // Routes for albums, artists and genres.
 import type { libraryRoutes } from '../../../lib/api/library.ts';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
-import type { Page, ScopedPage } from '../../library/browse.ts';
+import type { BooksPage, Page } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -16,8 +16,9 @@ import { toAlbumJson } from '../../library/album-json.ts';
 import { chaptersJsonOf } from '../../library/chapters.ts';
 import { albumsOfDownload } from '../../library/downloaded-albums.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
-import { librariesCovered, type LibraryRequest, listLibraries } from '../../library/libraries.ts';
-import { type Caller, librariesFor, readableProfile } from '../auth/viewers.ts';
+import { listLibraries, tracksOn, within } from '../../library/libraries.ts';
+import { type Caller, readableProfile } from '../auth/viewers.ts';
+import type { RequestScope } from '../request-scope.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
@@ -25,9 +26,7 @@ const SEEDS = 2 ** 31;
 export const pageOf = ({ limit = LIMIT_DEFAULT, offset = 0 }: Partial<Page>): Page => ({ limit, offset });
 const wordsOf = ({ q = '' }: { readonly q?: string }): string => q.trim();
 
-async function scopedPageOf(call: Caller & { readonly query: Partial<Page> & LibraryRequest }): Promise<ScopedPage> {
-  return { ...pageOf(call.query), libraries: await librariesFor(call, call.query) };
-}
+const booksPageOf = (query: Partial<BooksPage>): BooksPage => ({ ...pageOf(query), books: query.books });
 
 interface Ranked {
   readonly song: SongJson;
@@ -35,10 +34,13 @@ interface Ranked {
 }
 
 /** An artist's songs, most played first. Lists each recording once, without the listener's hidden songs. */
-export async function rankedSongs(core: Core, artist: string, listener: Profile | undefined): Promise<Ranked[]> {
-  const { library, catalog } = await core.session();
-  const libraries = await core.people((people) => librariesCovered(people, listener));
-  const page = await library.songsOfArtist(artist, { offset: 0, limit: Infinity, libraries });
+export async function rankedSongs(
+  { core, scope }: { readonly core: Core; readonly scope: RequestScope },
+  artist: string,
+  listener: Profile | undefined,
+): Promise<Ranked[]> {
+  const { catalog } = await core.session();
+  const page = await scope.library.songsOfArtist(artist, { offset: 0, limit: Infinity });
   const songs = (await page?.songs.toArray()) ?? [];
 
   const histories = await core.people(({ plays }) => {
@@ -63,18 +65,16 @@ async function readProgress(caller: Caller, person: string): Promise<BookProgres
 }
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
-  'GET /api/libraries': async (call) => {
-    const scope = await librariesFor(call);
-    const { catalog } = await call.core.session();
-    return { libraries: listLibraries(await catalog.soFar(), scope) };
+  'GET /api/libraries': async ({ core, scope }) => {
+    const { catalog } = await core.session();
+    return { libraries: listLibraries(await catalog.soFar(), scope.limit) };
   },
 
   'GET /api/albums': async (call) => {
-    const { query, core } = call;
+    const { query, core, scope } = call;
     const progress = query.progressOf === undefined ? undefined : await readProgress(call, query.progressOf);
 
     core.scans.request(wordsOf(query));
-    const { library } = await core.session();
     const {
       order = 'artist',
       seed = Math.floor(Math.random() * SEEDS),
@@ -87,8 +87,8 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     } = query;
     // The later year goes first, because a range that starts with its earlier year would reverse the list.
     const years = decade === undefined ? undefined : { from: decade + 9, to: decade };
-    const filter = { artist, genre, computer, years, libraries: await librariesFor(call, query) };
-    return library.lazyAlbums({
+    const filter = { artist, genre, computer, years };
+    return scope.library.lazyAlbums({
       words: wordsOf(query),
       respell,
       order,
@@ -96,39 +96,44 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       progress,
       letters,
       ...filter,
-      ...pageOf(query),
+      ...booksPageOf(query),
     });
   },
 
-  'GET /api/albums/:id': async ({ params, core }) => {
-    const session = await core.session();
-    const page = found(await session.library.album(params.id), 'album');
-    const library = await session.catalog.soFar();
+  'GET /api/albums/:id': async ({ params, core, scope }) => {
+    const page = found(await scope.library.album(params.id), 'album');
+    const library = await (await core.session()).catalog.soFar();
+    const isAllowed = within(library, scope.limit).album;
+
     const album = library.album(params.id);
-    const otherVersions = album ? library.otherVersionsOf(album).map(toAlbumJson) : [];
-    const splitInto = library.albumsUnder(params.id).map(({ id }) => id);
+    const versions = album ? library.otherVersionsOf(album).filter(isAllowed) : [];
+    const otherVersions = versions.map((version) => toAlbumJson(version, library, scope.limit));
+    const splitInto = library
+      .albumsUnder(params.id)
+      .filter(isAllowed)
+      .map(({ id }) => id);
     return { ...page, ...(otherVersions.length > 0 && { otherVersions }), ...(splitInto.length > 1 && { splitInto }) };
   },
 
-  'POST /api/albums/find': async ({ body, core }) => {
-    const session = await core.session();
+  'POST /api/albums/find': async ({ body, core, scope }) => {
     // A phone deletes the songs that the answer lacks, so this waits for the whole library.
-    const library = await session.catalog.library();
+    const library = await (await core.session()).catalog.library();
     const albums = albumsOfDownload(library, body.id, body.songs as SongId[]);
     const named = library.withCurrentId(body.id);
     const isIdTaken = named !== undefined && !albums.some(({ id }) => id === named.id);
 
-    const pages = albums.map(async (album) => ({
-      album: toAlbumJson(album),
-      tracks: await session.library.tracksOf(inPlayingOrder(album.songs)).toArray(),
-    }));
+    const pages = albums
+      .flatMap((album) => scope.library.pageOfAlbum(library, album) ?? [])
+      .map(async ({ album, tracks }) => ({ album, tracks: await tracks.toArray() }));
     return { found: await Promise.all(pages), isIdTaken };
   },
 
-  'GET /api/albums/:id/chapters': async ({ params, core }) => {
+  'GET /api/albums/:id/chapters': async ({ params, core, scope }) => {
     const { catalog } = await core.session();
-    const album = found(albumOrOthers(await catalog.soFar(), params.id), 'album');
-    const files = LazyList.from(inPlayingOrder(album.songs).map(({ id }) => id)).mapSlices(async (ids) => {
+    const library = await catalog.soFar();
+    const album = albumOrOthers(library, params.id);
+    const tracks = found(album && inPlayingOrder(tracksOn(library, scope.limit, album)), 'album');
+    const files = LazyList.from(tracks.map(({ id }) => id)).mapSlices(async (ids) => {
       const songs = await catalog.songs(ids);
       return ids
         .map((id, i) => ({ id, chapters: chaptersJsonOf(songs[i]) }))
@@ -137,43 +142,29 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     return { files };
   },
 
-  'GET /api/artists': async (call) => {
-    const { query, core } = call;
+  'GET /api/artists': ({ query, core, scope }) => {
     core.scans.request(wordsOf(query));
-    const { library } = await core.session();
     const { respell, computer, albumArtists, letters } = query;
-    const filter = { computer, albumArtists, libraries: await librariesFor(call, query) };
-    return library.lazyArtists(wordsOf(query), { ...pageOf(query), ...filter, respell, letters, songCovers: true });
+    const filter = { computer, albumArtists, respell, letters, songCovers: true };
+    return scope.library.lazyArtists(wordsOf(query), { ...booksPageOf(query), ...filter });
   },
 
-  'GET /api/artists/:id': async (call) => {
-    const { library } = await call.core.session();
-    return found(await library.artist(call.params.id, await librariesFor(call, call.query)), 'artist');
-  },
+  'GET /api/artists/:id': async ({ params, scope }) => found(await scope.library.artist(params.id), 'artist'),
 
-  'GET /api/artists/:id/songs': async (call) => {
-    const { library } = await call.core.session();
-    return found(await library.songsOfArtist(call.params.id, await scopedPageOf(call)), 'artist');
-  },
+  'GET /api/artists/:id/songs': async ({ params, query, scope }) =>
+    found(await scope.library.songsOfArtist(params.id, booksPageOf(query)), 'artist'),
 
-  'GET /api/genres': async (call) =>
-    (await call.core.session()).library.genresWithCovers(wordsOf(call.query), await scopedPageOf(call)),
+  'GET /api/genres': ({ query, scope }) => scope.library.genresWithCovers(wordsOf(query), booksPageOf(query)),
 
-  'GET /api/genres/:id': async (call) => {
-    const { library } = await call.core.session();
-    return found(await library.genre(call.params.id, await scopedPageOf(call)), 'genre');
-  },
+  'GET /api/genres/:id': async ({ params, query, scope }) =>
+    found(await scope.library.genre(params.id, booksPageOf(query)), 'genre'),
 
-  'GET /api/genres/:id/songs': async (call) => {
-    const { library } = await call.core.session();
-    return found(await library.tracksOfGenre(call.params.id, await scopedPageOf(call)), 'genre');
-  },
+  'GET /api/genres/:id/songs': async ({ params, query, scope }) =>
+    found(await scope.library.tracksOfGenre(params.id, booksPageOf(query)), 'genre'),
 
-  'GET /api/decades': async (call) => {
-    const libraries = await librariesFor(call, { ...call.query, books: 'without' });
-    const { library } = await call.core.session();
+  'GET /api/decades': async ({ scope }) => {
     const all = { words: '', order: 'year', seed: 0, offset: 0, limit: Infinity } as const;
-    const { albums } = await library.findAlbums({ ...all, libraries });
+    const { albums } = await scope.library.findAlbums({ ...all, books: 'without' });
     return { decades: decadesOf(albums) };
   },
 };

@@ -3,7 +3,6 @@ import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
-import { librariesFor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -63,7 +62,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
 
     // Party guests can't call the usual route for scans, so they get the running scans here.
     const scans = (await core.scans.list(SCANS_MS)).filter(({ online }) => online);
-    const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0, libraries: await librariesFor(call) });
+    const { songs } = await call.scope.songs.search(words, { limit: FOUND, offset: 0 });
     return { songs, ...(scans.length > 0 && { scans }) };
   },
 

@@ -5,7 +5,7 @@ import type { PlaylistId } from '../../../lib/ids.ts';
 import type { MixesQuery, SuggestionQuery } from '../../recommendations/suggestions.ts';
 import { visibleReason, reasonText } from '../../recommendations/words.ts';
 import { mixKey, seesMix } from '../../recommendations/mix-access.ts';
-import { type Caller, librariesFor, readableProfile, viewerOf } from '../auth/viewers.ts';
+import { type Caller, readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { rankedSongs } from './library.ts';
@@ -16,14 +16,14 @@ const FAR_DEFAULT = 35;
 const PLAYLIST = 'pl-';
 
 const queryOf = async (
-  caller: Caller,
+  caller: ScopedCaller,
   { limit = LIMIT_DEFAULT, profile }: InputOf<'GET /api/songs/:id/similar', 'query'>,
 ): Promise<SuggestionQuery> => ({
   limit,
   profile: profile === undefined ? undefined : await readableProfile(caller, profile),
   viewer: await viewerOf(caller),
   // Without a profile, the limit of the person who has logged in still applies.
-  libraries: profile === undefined ? await librariesFor(caller) : undefined,
+  libraries: profile === undefined ? caller.scope.limit : undefined,
 });
 
 /** First moment of the present month, by the clock of this machine. */
@@ -80,7 +80,7 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
 
   'GET /api/artists/:id/top': async (call) => {
     const { limit, profile } = await queryOf(call, call.query);
-    const ranked = await rankedSongs(call.core, call.params.id, profile);
+    const ranked = await rankedSongs(call, call.params.id, profile);
     return ranked.flatMap(({ song, times }) => (times > 0 ? song : [])).slice(0, limit);
   },
 
@@ -105,7 +105,7 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     const { isGuest, profile } = await viewerOf(call);
     const { catalog, suggestions } = await call.core.session();
     const computer = call.query.computer && catalog.currentComputer(call.query.computer);
-    const libraries = await librariesFor(call, call.query);
+    const libraries = call.scope.listed;
     return suggestions.charts({ from, to, limit, computer, libraries, only: isGuest ? profile : undefined });
   },
 };

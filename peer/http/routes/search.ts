@@ -4,11 +4,8 @@ import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { groupedBySeries } from '../../../lib/music/series-order.ts';
-import type { Core } from '../../core/core.ts';
 import { searchNames } from '../../library/folders/search-results.ts';
-import type { LibraryScope } from '../../library/libraries.ts';
-import type { Viewer } from '../../user-data/viewer.ts';
-import { librariesFor, viewerOf } from '../auth/viewers.ts';
+import { type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { playlistsNamed } from './playlists.ts';
 
@@ -19,24 +16,19 @@ const GROUP = { limit: 6, offset: 0 };
 /** More books than a series has. */
 const SERIES_BOOKS_MAX = 100;
 
-async function groupsOf(
-  core: Core,
-  viewer: Viewer,
-  words: string,
-  libraries: LibraryScope | undefined,
-): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
+async function groupsOf(call: ScopedCaller, words: string): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
   // Other requests get a turn first, because the search for songs has just run, and takes long for a single letter.
   await setImmediate();
-  const { library } = await core.session();
-  const group = { ...GROUP, libraries };
+  const { library } = call.scope;
+  const viewer = await viewerOf(call);
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
-  const byName = { words, respell: true, order: 'name', seed: 0, ...group } as const;
+  const byName = { words, respell: true, order: 'name', seed: 0, ...GROUP } as const;
   const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
     library.albums(byName),
-    years && library.albums({ words: '', years, order: 'newest', seed: 0, ...group }),
-    library.artists(words, { respell: true, songCovers: true, ...group }),
-    library.genres(words, group),
-    playlistsNamed({ core, viewer }, words, GROUP.limit),
+    years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
+    library.artists(words, { respell: true, songCovers: true, ...GROUP }),
+    library.genres(words, GROUP),
+    playlistsNamed({ core: call.core, viewer }, words, GROUP.limit),
   ]);
 
   // The first books of a series may come last by name. A book with exactly this name stays in the results.
@@ -53,16 +45,17 @@ async function groupsOf(
 
 export const searchHandlers: Handlers<typeof searchRoutes> = {
   'GET /api/search': async (call) => {
-    const { core } = call;
+    const { core, scope } = call;
     const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false } = call.query;
     const words = q.trim();
     core.scans.request(words);
 
-    const libraries = await librariesFor(call);
-    const songs = await core.songs.searchLazily(words, { limit, offset, libraries });
+    const songs = await scope.songs.searchLazily(words, { limit, offset });
     const names =
-      offset === 0 && words !== '' && (await searchNames(await core.session(), { words, limit, libraries }));
+      offset === 0 &&
+      words !== '' &&
+      (await searchNames(await core.session(), { words, limit, libraries: scope.limit }));
     const found = { ...songs, ...names };
-    return groups ? { ...found, ...(await groupsOf(core, await viewerOf(call), words, libraries)) } : found;
+    return groups ? { ...found, ...(await groupsOf(call, words)) } : found;
   },
 };

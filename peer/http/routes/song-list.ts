@@ -3,12 +3,12 @@ import type { songListRoutes } from '../../../lib/api/song-list.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { librariesCovered } from '../../library/libraries.ts';
 import type { SongListQuery } from '../../library/song-list.ts';
-import { type Caller, librariesFor, readableProfile, viewerOf } from '../auth/viewers.ts';
+import { readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 
 const LIMIT_DEFAULT = 50;
 
-async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>): Promise<SongListQuery> {
+async function queryOf(caller: ScopedCaller, query: InputOf<'GET /api/songs', 'query'>): Promise<SongListQuery> {
   const { q = '', order = 'title', descending = false, profile, only, version } = query;
   const viewer = await viewerOf(caller);
   // A list without a profile counts everyone's plays, which guests may not see.
@@ -19,7 +19,7 @@ async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>
     descending,
     only,
     computer: query.computer,
-    libraries: await librariesFor(caller, query),
+    libraries: caller.scope.listed,
     profile: profile === undefined ? fallback : await readableProfile(caller, profile),
     version,
   };

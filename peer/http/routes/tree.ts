@@ -3,18 +3,18 @@ import type { treeRoutes } from '../../../lib/api/tree.ts';
 import { inTurns } from '../../../lib/async/in-turns.ts';
 import type { Directory } from '../../library/folders/directories.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
-import { type Caller, librariesFor } from '../auth/viewers.ts';
+import type { ScopedCaller } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { found } from '../shared.ts';
 
 const LIMIT_DEFAULT = 50;
 
 async function open(
-  call: Caller & { readonly query: InputOf<'GET /api/tree', 'query'> },
+  call: ScopedCaller & { readonly query: InputOf<'GET /api/tree', 'query'> },
 ): Promise<{ view: FolderView; directory: Directory }> {
-  const { folder, library } = call.query;
+  const { folder } = call.query;
   const { folderTree } = await call.core.session();
-  const view = await folderTree.view(await librariesFor(call, { library }));
+  const view = await folderTree.view(call.scope.listed);
   if (folder === undefined) await inTurns(view.countBelow(view.top));
   return { view, directory: found(folder === undefined ? view.top : (view.find(folder) ?? null), 'folder') };
 }
@@ -31,7 +31,7 @@ function draw(rows: number[], count: number): number[] {
 export const treeHandlers: Handlers<typeof treeRoutes> = {
   'GET /api/tree': async (call) => {
     const { limit = LIMIT_DEFAULT, offset = 0 } = call.query;
-    const { library } = await call.core.session();
+    const { library } = call.scope;
     const { view, directory } = await open(call);
 
     const folders = view.foldersIn(directory);
@@ -51,7 +51,7 @@ export const treeHandlers: Handlers<typeof treeRoutes> = {
 
   'GET /api/tree/songs': async (call) => {
     const { shuffle, limit = LIMIT_DEFAULT, offset = 0 } = call.query;
-    const { library } = await call.core.session();
+    const { library } = call.scope;
     const { view, directory } = await open(call);
 
     const rows = view.rowsBelow(directory);

@@ -36,7 +36,7 @@ function entriesOf(people: People, libraryVersion: number): LRUCache<string, str
 
 /** The value of the field `album`. */
 export async function albumEntries(
-  { peer, who: { profile }, format }: Call,
+  { peer, who: { profile }, scope, format }: Call,
   albums: readonly Album[],
   form: AlbumForm,
 ): Promise<Written> {
@@ -55,7 +55,7 @@ export async function albumEntries(
       const key = album.id + kind;
       let text = entries.get(key);
       if (text === undefined) {
-        const shown = albumShown({ people, profile, library }, toAlbumJson(album));
+        const shown = albumShown({ people, profile, library }, toAlbumJson(album, library, scope.limit));
         const entry = form === 'folder' ? folderOf(shown) : shown;
         entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
       }

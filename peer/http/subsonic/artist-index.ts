@@ -10,10 +10,9 @@ import { grown } from '../../../storage/library/search/arena.ts';
 import { toArtistJson } from '../../library/album-json.ts';
 import { selectArtists } from '../../library/artists.ts';
 import { changedArtists, following } from '../../library/following.ts';
-import type { LibraryScope } from '../../library/libraries.ts';
+import { hasWholeArtist, type LibraryScope } from '../../library/libraries.ts';
 import { selectAlbums } from '../../library/selections.ts';
 import type { Call } from './endpoint.ts';
-import { librariesIn } from './music-folders.ts';
 import { artistShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
@@ -166,7 +165,7 @@ export async function artistIndex(
   const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
 
-  const libraries = await librariesIn(call);
+  const libraries = call.scope.listed;
   const { catalog, people } = await call.peer.session();
   await people.settled();
   const library = await catalog.library();
@@ -192,13 +191,13 @@ export async function artistIndex(
       for (let written = 0; at < end && written < WRITTEN_PER_STEP; at++) {
         const artist = artists[at] as Artist;
         if (shown && !shown.artists.has(artist.id)) continue;
-        if (marked.has(artist.row)) {
-          addPersonal(toArtistJson(artist, library));
+        if (marked.has(artist.row) || !hasWholeArtist(library, libraries, artist)) {
+          addPersonal(toArtistJson(artist, library, libraries));
           written += 1;
           continue;
         }
         if (!entries.has(artist.row)) {
-          const json = toArtistJson(artist, library);
+          const json = toArtistJson(artist, library, undefined);
           entries.set(artist.row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json, '')) : '');
           written += 1;
         }

@@ -7,7 +7,6 @@ import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
-import { toAlbumJson } from '../../library/album-json.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
 import { artistImageBase } from './artist-images.ts';
 import { artistIndex, hasAlbums, type ShownIndex, unknownArtistIn } from './artist-index.ts';
@@ -24,7 +23,7 @@ import {
   toSubsonicFolders,
   toSubsonicSongs,
 } from './to-subsonic.ts';
-import { allowedLibraries, FOLDER, musicFolders } from './music-folders.ts';
+import { FOLDER, musicFolders } from './music-folders.ts';
 import { Written } from '../body/parts.ts';
 import { rankedSongs } from '../routes/library.ts';
 import { found } from '../shared.ts';
@@ -35,8 +34,8 @@ const ALL = { limit: Number.MAX_SAFE_INTEGER, offset: 0 };
 const TOP_SONGS = 50;
 
 async function artistsOfAlbums(call: Call, view: FolderView): Promise<LazyList<ArtistJson>> {
-  const { library, catalog } = await call.peer.session();
-  const { artists } = await library.lazyArtists('', { ...ALL, libraries: view.scope });
+  const { catalog } = await call.peer.session();
+  const { artists } = await call.scope.library.within({ ...call.scope, listed: view.scope }).lazyArtists('', ALL);
   const unknown = LazyList.from([unknownArtistIn(await catalog.library(), view.scope)]);
   const isListed = (artist: ArtistJson): boolean =>
     hasAlbums(artist) && (view.isEmpty || view.artistsOutside.has(artist.id));
@@ -68,7 +67,7 @@ async function indexes(call: Call): Promise<Content> {
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: LazyList<Content> }> {
-  const { library } = await call.peer.session();
+  const { library } = call.scope;
   const { album, tracks } = found(await library.album(id, { withHolders: false }), 'album');
   const [shown] = await toSubsonicAlbums(call, [album]);
   return { album: shown as Content, song: await songEntries(call, tracks) };
@@ -77,22 +76,20 @@ async function albumWithSongs(call: Call, id: string): Promise<{ album: Content;
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
 
 async function unknownArtist(call: Call): Promise<ArtistWithAlbums> {
-  const libraries = await allowedLibraries(call);
   const query = { words: '', order: 'name', seed: 0, otherSongs: true, artist: NO_ARTIST, ...ALL } as const;
-  const { library, catalog } = await call.peer.session();
-  const { albums } = await library.albums({ ...query, libraries });
-  return { artist: unknownArtistIn(await catalog.library(), libraries), albums };
+  const { catalog } = await call.peer.session();
+  const { albums } = await call.scope.library.albums(query);
+  return { artist: unknownArtistIn(await catalog.library(), call.scope.listed), albums };
 }
 
 /** An artist's own albums. A guest artist has none, and gets the albums that they appear on, so that their page is not
  *  empty. */
 async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbums> {
   if (id === NO_ARTIST) return unknownArtist(call);
-  const { library } = await call.peer.session();
-  const libraries = await allowedLibraries(call);
-  const { artist, albums, appearsOn } = found(await library.artist(id, libraries), 'artist');
-  const others = await library.albumsByIds(artist.otherSongs ? [otherSongsIdOf(id)] : [], { ...ALL, libraries });
-  const own = [...albums, ...others.albums.map(toAlbumJson)];
+  const { library } = call.scope;
+  const { artist, albums, appearsOn } = found(await library.artist(id), 'artist');
+  const others = artist.otherSongs ? await library.album(otherSongsIdOf(id)) : null;
+  const own = others ? [...albums, others.album] : albums;
   return { artist, albums: own.length > 0 ? own : appearsOn };
 }
 
@@ -135,10 +132,10 @@ async function directory(call: Call, id: string): Promise<Content> {
 
 /** The songs of an artist that this house plays most, then the others, without those that the listener hides. */
 async function topSongs(call: Call): Promise<readonly SongJson[]> {
-  const { peer, parameters, who } = call;
+  const { peer, scope, parameters, who } = call;
   const count = parameters.maybeWhole('count') ?? TOP_SONGS;
   const id = parameters.maybeText('id') ?? artistIdNamed(parameters.maybeText('artist') ?? '');
-  const ranked = (await rankedSongs(peer, id, who.profile)).map(({ song }) => song);
+  const ranked = (await rankedSongs({ core: peer, scope }, id, who.profile)).map(({ song }) => song);
   return ranked.filter(({ genre }) => !genre.some(isAudiobookGenre)).slice(0, count);
 }
 
@@ -157,13 +154,12 @@ export const browsing: Endpoints = {
     return { album: { ...details, song } };
   },
   getSong: async (call) => {
-    const song = found(await call.peer.songs.get(songIdOf(call.parameters.text('id'))), 'song');
+    const song = found(await call.scope.songs.get(songIdOf(call.parameters.text('id'))), 'song');
     return { song: (await toSubsonicSongs(call, [song]))[0] };
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),
   getGenres: async (call) => {
-    const { library } = await call.peer.session();
-    const { genres } = await library.genres('', { ...ALL, libraries: await allowedLibraries(call) });
+    const { genres } = await call.scope.library.genres('', ALL);
     return {
       genres: {
         genre: genres.map(({ name, songs, albums }) => ({ value: name, songCount: songs, albumCount: albums })),

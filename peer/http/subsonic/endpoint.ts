@@ -2,6 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Core } from '../../core/core.ts';
 import type { PlayUrls } from '../../streaming/play-urls.ts';
+import type { RequestScope } from '../request-scope.ts';
 import type { Content, Format } from './response.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';
@@ -10,6 +11,8 @@ export interface Call {
   readonly peer: Core;
   /** The person who logged in. */
   readonly who: Listener;
+  /** The way to the library. */
+  readonly scope: RequestScope;
   readonly parameters: Parameters;
   readonly format: Format;
   readonly playUrls: PlayUrls;

@@ -8,11 +8,11 @@ import { plainName } from '../../../lib/music/names.ts';
 import type { Album, Artist } from '../../../storage/library/album-artist-genre.ts';
 import type { Directory } from '../../library/folders/directories.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
-import { librariesCovered } from '../../library/libraries.ts';
+import { scopeOf } from '../../library/scope.ts';
 import type { Archive } from './archive.ts';
 import type { Call } from './endpoint.ts';
 import { toSubsonicSongId } from './ids.ts';
-import { FOLDER, librariesIn } from './music-folders.ts';
+import { FOLDER } from './music-folders.ts';
 import type { Content } from './response.ts';
 import { marksShown, songEntries, toSubsonicCover } from './to-subsonic.ts';
 
@@ -31,14 +31,16 @@ export interface OpenFolder {
 
 /** @param library narrows the tree, within the libraries that the person may use */
 export async function openTop({ peer, who }: Call, library: number | undefined): Promise<OpenFolder> {
-  const scope = await peer.people((people) => librariesCovered(people, who.profile, { library }));
+  const scope = await peer.people(
+    (people) => scopeOf(people, who.profile, library === undefined ? undefined : [library]).listed,
+  );
   const view = await (await peer.session()).folderTree.view(scope);
   return { view, directory: view.top, library };
 }
 
 /** The top of the music folders that a call names. Ids can only pass one of them on. */
 export async function openNamedTop(call: Call): Promise<OpenFolder> {
-  const scope = await librariesIn(call);
+  const scope = call.scope.listed;
   const view = await (await call.peer.session()).folderTree.view(scope);
   const [named, ...more] = call.parameters.texts('musicFolderId');
   return { view, directory: view.top, library: (more.length === 0 && Number(named)) || undefined };

@@ -36,7 +36,7 @@ async function similarArtists(call: Call, id: string, count: number): Promise<Ar
   const [seed] = (await (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs.toArray()) ?? [];
   if (seed === undefined || count === 0) return [];
 
-  const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), ...(await suggestedTo(call)) };
+  const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), ...suggestedTo(call) };
   // A suggestion has the reason `rest` if nothing in particular links it to the seed, and it has no genre.
   const close = (await suggestions.similar(seed.id as SongId, query)).filter(({ reason }) => reason.kind !== 'rest');
   const ids = new Set(close.flatMap(({ song }) => song.artists?.[0]?.id ?? []));
@@ -44,7 +44,7 @@ async function similarArtists(call: Call, id: string, count: number): Promise<Ar
 
   const all = await catalog.library();
   const artists = [...ids].flatMap((other) => all.artist(other) ?? []);
-  return artists.slice(0, count).map((artist) => toArtistJson(artist, all));
+  return artists.slice(0, count).map((artist) => toArtistJson(artist, all, call.scope.limit));
 }
 
 /** Navic requires all three addresses, so an artist without a picture gets one that shows a cover or the placeholder. */

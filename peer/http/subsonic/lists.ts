@@ -3,13 +3,12 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
-import type { AlbumQuery, FoundAlbums, Page, ScopedPage } from '../../library/browse.ts';
+import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
 import { type LibraryScope, within } from '../../library/libraries.ts';
 import { songsOfGenre } from '../../library/selections.ts';
 import { albumsWithOnly, hiddenTracks, Unwanted } from '../../library/unwanted.ts';
 import { songData } from '../shared.ts';
 import { albumEntries, type AlbumForm } from './album-entries.ts';
-import { librariesIn } from './music-folders.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { artistEntries, songEntries, songEntriesOf, toSubsonicArtists } from './to-subsonic.ts';
@@ -56,32 +55,29 @@ async function highestRated({ peer, who }: Call): Promise<string[]> {
 async function albumsIn(call: Call): Promise<FoundAlbums> {
   const { peer, parameters, who } = call;
   const type = parameters.text('type');
-  const page = { ...pageIn(call), libraries: await librariesIn(call) };
+  const page = pageIn(call);
+  const { library } = call.scope;
 
   if (type === 'starred') {
     const starred = await peer.people(({ stars }) => stars.albumsOf(who.profile).map(({ id }) => id));
-    return (await peer.session()).library.albumsByIds(starred, page);
+    return library.albumsByIds(starred, page);
   }
-  if (type === 'highest') return (await peer.session()).library.albumsByIds(await highestRated(call), page);
-  if (type === 'recent') {
-    const { library } = await peer.session();
-    return songData(peer, () => library.recentAlbums(who.profile, page));
-  }
+  if (type === 'highest') return library.albumsByIds(await highestRated(call), page);
+  if (type === 'recent') return songData(peer, () => library.recentAlbums(who.profile, page));
 
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;
   if (order === undefined) throw new Refusal('other', 'unknown list type');
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
 
-  if (type === 'byGenre')
-    return (await peer.session()).library.findAlbums({ ...query, genre: genreIdOf(parameters.text('genre')) });
+  if (type === 'byGenre') return library.findAlbums({ ...query, genre: genreIdOf(parameters.text('genre')) });
   if (type === 'random') {
-    const { library, catalog } = await peer.session();
+    const { catalog } = await peer.session();
     const all = await catalog.soFar();
     const hidden = await peer.people((people) => hiddenTracks(people, who.profile, all));
     return library.findAlbums({ ...query, without: albumsWithOnly(hidden, all) });
   }
-  if (type !== 'byYear') return (await peer.session()).library.findAlbums(query);
-  return (await peer.session()).library.findAlbums({
+  if (type !== 'byYear') return library.findAlbums(query);
+  return library.findAlbums({
     ...query,
     years: { from: parameters.whole('fromYear', YEARS), to: parameters.whole('toYear', YEARS) },
   });
@@ -114,18 +110,17 @@ async function starredWithin(call: Call, starred: Starred, libraries: LibrarySco
 const starredAs =
   (name: string, form: AlbumForm): Endpoint =>
   async (call) => {
-    const { peer, who } = call;
-    const libraries = await librariesIn(call);
+    const { peer, who, scope } = call;
     const { albums, ...starred } = await songData(peer, ({ stars }) => ({
       songs: stars.of(who.profile).map(({ song }) => song),
       albums: stars.albumsOf(who.profile).map(({ id }) => id),
       artists: stars.artistsOf(who.profile).map(({ id }) => id),
     }));
-    const { songs, artists } = await starredWithin(call, starred, libraries);
+    const { songs, artists } = await starredWithin(call, starred, scope.listed);
 
-    const { library } = await peer.session();
+    const { library } = scope;
     const [foundAlbums, foundArtists] = await Promise.all([
-      library.albumsByIds(albums, { limit: albums.length, offset: 0, libraries }),
+      library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
       Promise.all(artists.map((id) => library.artist(id))),
     ]);
 
@@ -142,8 +137,8 @@ const starredAs =
   };
 
 /** Songs by their ids, without those that nobody has any more. */
-export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId[]): Promise<SongJson[]> {
-  return (await peer.songs.list(ids, { withHolders: false })).toArray();
+export async function songsOf({ scope }: Pick<Call, 'scope'>, ids: readonly SongId[]): Promise<SongJson[]> {
+  return (await scope.songs.list(ids, { withHolders: false })).toArray();
 }
 
 /** Reads a search query without its surrounding quotes. Some apps send `""` to list everything. */
@@ -151,13 +146,9 @@ const wordsIn = (call: Call, name: string): string =>
   (call.parameters.maybeText(name) ?? '').replace(/^"(.*)"$/, '$1').trim();
 
 async function search(call: Call, form: AlbumForm): Promise<Content> {
-  const { library } = await call.peer.session();
+  const { library } = call.scope;
   const words = wordsIn(call, 'query');
-  const libraries = await librariesIn(call);
-  const pageOf = (what: string): ScopedPage => ({
-    ...pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND }),
-    libraries,
-  });
+  const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
   const artistPage = { ...pageOf('artist'), respell: true };
   const albumPage = pageOf('album');
   const page = pageOf('song');
@@ -165,7 +156,7 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   await call.peer.scans.requestAndWait(words);
 
   // Songs go first, because their search also finds out how a misspelled name is written.
-  const songs = page.limit === 0 ? undefined : await call.peer.songs.searchLazily(words, page, { withHolders: false });
+  const songs = page.limit === 0 ? undefined : await call.scope.songs.searchLazily(words, page, { withHolders: false });
   const albumQuery = { words, respell: true, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
   const artists = artistPage.limit === 0 ? undefined : await library.lazyArtists(words, artistPage);
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
@@ -188,16 +179,14 @@ export const lists: Endpoints = {
     const to = parameters.maybeWhole('toYear', YEARS);
     const genreName = parameters.maybeText('genre');
     const genre = genreName ? genreIdOf(genreName) : undefined;
-    const libraries = await librariesIn(call);
 
-    const { library, catalog } = await peer.session();
+    const { catalog } = await peer.session();
     const all = await catalog.library();
     const chosen = (): SongId[] =>
       genre ? songsOfGenre(all, genre, { offset: 0, limit: Infinity }).map(({ id }) => id) : [];
-    const ids = await library.randomSongs({
+    const ids = await call.scope.library.randomSongs({
       count: pageIn(call).limit,
       genre,
-      libraries,
       years: { from, to },
       // The songs are drawn from the right libraries already.
       without: await peer.people((people) => Unwanted.of(people, who.profile, all, { chosen, libraries: {} })),
@@ -205,10 +194,9 @@ export const lists: Endpoints = {
     return { randomSongs: { song: await songEntriesOf(call, ids) } };
   },
   getSongsByGenre: async (call) => {
-    const { parameters, peer } = call;
-    const { library } = await peer.session();
-    const page = { ...pageIn(call, { size: 'count' }), libraries: await librariesIn(call) };
-    const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), page);
+    const { parameters, scope } = call;
+    const page = pageIn(call, { size: 'count' });
+    const ids = await scope.library.songsOfGenre(genreIdOf(parameters.text('genre')), page);
     return { songsByGenre: { song: await songEntriesOf(call, ids) } };
   },
   search: async (call) => {
@@ -216,10 +204,10 @@ export const lists: Endpoints = {
       .map((name) => wordsIn(call, name))
       .filter(Boolean)
       .join(' ');
-    const page = { ...pageIn(call, { size: 'count', usual: FOUND }), libraries: await librariesIn(call) };
+    const page = pageIn(call, { size: 'count', usual: FOUND });
 
     await call.peer.scans.requestAndWait(words);
-    const { total, songs } = await call.peer.songs.searchLazily(words, page, { withHolders: false });
+    const { total, songs } = await call.scope.songs.searchLazily(words, page, { withHolders: false });
     const totalHits = total ?? (await songs.toArray()).length;
     return { searchResult: { offset: page.offset, totalHits, match: await songEntries(call, songs) } };
   },

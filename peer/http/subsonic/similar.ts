@@ -45,7 +45,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
     skipped: [],
     far: FAR,
     limit: limit + 1,
-    ...(await suggestedTo(call)),
+    ...suggestedTo(call),
   };
   const { suggestions, catalog } = await peer.session();
   const found = await suggestions.radio(query).catch((error: unknown) => {
@@ -77,7 +77,7 @@ export const similar: Endpoints = {
   }),
   getSonicSimilarTracks: async (call) => {
     const { peer, parameters } = call;
-    const query = { limit: countIn(call, ALIKE), ...(await suggestedTo(call)), bySound: true };
+    const query = { limit: countIn(call, ALIKE), ...suggestedTo(call), bySound: true };
     const { suggestions } = await peer.session();
     return matches(call, await suggestions.similar(songIdOf(parameters.text('id')), query));
   },
@@ -86,9 +86,6 @@ export const similar: Endpoints = {
     const from = songIdOf(parameters.text('startSongId'));
     const to = songIdOf(parameters.text('endSongId'));
     const { suggestions } = await peer.session();
-    return matches(
-      call,
-      await suggestions.path(from, to, { limit: countIn(call, PATH), ...(await suggestedTo(call)) }),
-    );
+    return matches(call, await suggestions.path(from, to, { limit: countIn(call, PATH), ...suggestedTo(call) }));
   },
 };

@@ -60,7 +60,7 @@ t.test('every cached list follows added, retagged and deleted songs', async (t) 
     count: albumCountsByGenre(library).get(library.genre(JAZZ) as never),
     songs: songsOfGenre(library, JAZZ, { offset: 0, limit: 10 }).map(({ id }) => id),
     drawn: [...drawSongs(library, { genre: JAZZ, years: {} })].sort(),
-    ofArtist: toArtistJson(library.artist(artistIdOf('Ida Marsh')) as Artist, library).songs,
+    ofArtist: toArtistJson(library.artist(artistIdOf('Ida Marsh')) as Artist, library, undefined).songs,
   });
   const expected = (albums: readonly string[], songs: readonly string[], ofArtist: number): unknown => {
     const count = albums.length;

@@ -180,9 +180,9 @@ t.test("a file's cover replaces a found one", async (t) => {
   const { version } = house.library;
   await house.search();
   const [album] = house.library.changesSince(version)!.albums;
-  t.equal(toAlbumJson(album!).coverSource, 'coverArtArchive');
+  t.equal(toAlbumJson(album!, house.library, undefined).coverSource, 'coverArtArchive');
   house.add([file('Bonus', { track: 6, cover: OWN_COVER })]);
-  const { cover, coverSource } = toAlbumJson(album!);
+  const { cover, coverSource } = toAlbumJson(album!, house.library, undefined);
   t.same([cover, coverSource], [OWN_COVER.id, undefined]);
 });
 

@@ -9,7 +9,7 @@ import { deleted, emptyLibrary, file, libraryWith, putFiles } from '../../../fix
 
 const picture = (name: string, place: ArtistPicture['place']): ArtistPicture => ({ id: contentId(name), place });
 const shownIn = (library: Library): string | null =>
-  toArtistJson(library.artist(artistIdOf('Ida Marsh'))!, library).cover;
+  toArtistJson(library.artist(artistIdOf('Ida Marsh'))!, library, undefined).cover;
 
 t.test('the best place wins, then the most songs, in whatever order they arrive', async (t) => {
   const pictures = [

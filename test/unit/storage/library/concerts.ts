@@ -9,7 +9,7 @@ import { deleted, deleteSong, libraryWith } from '../../../fixtures/parts/librar
 const albumsIn = (library: Library): string[] =>
   library
     .albums('name')
-    .map((album) => `${toAlbumJson(album).version ?? 'whole'}: ${album.songs.size}`)
+    .map((album) => `${toAlbumJson(album, library, undefined).version ?? 'whole'}: ${album.songs.size}`)
     .sort();
 
 const BOTH = [...FIRST_NIGHT, ...SECOND_NIGHT];

@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
+import { scopeKey } from '../../library/libraries.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { Written } from '../body/parts.ts';
 import type { Call } from './endpoint.ts';
@@ -43,8 +44,9 @@ export async function albumEntries(
   const { catalog, people } = await peer.session();
   await people.settled();
   const library = await catalog.library();
+  const { limit } = scope;
   const isXml = format.kind === 'xml';
-  const kind = ` ${form} ${format.kind} ${profile}`;
+  const kind = ` ${form} ${format.kind} ${profile} ${scopeKey(limit)}`;
 
   function write(some: readonly Album[]): string[] {
     const entries = entriesOf(people, library.version);
@@ -55,7 +57,7 @@ export async function albumEntries(
       const key = album.id + kind;
       let text = entries.get(key);
       if (text === undefined) {
-        const shown = albumShown({ people, profile, library }, toAlbumJson(album, library, scope.limit));
+        const shown = albumShown({ people, profile, library, limit }, toAlbumJson(album, library, limit));
         const entry = form === 'folder' ? folderOf(shown) : shown;
         entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
       }

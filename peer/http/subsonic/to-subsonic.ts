@@ -18,6 +18,7 @@ import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call } from './endpoint.ts';
 import { toSubsonicCoverId, toSubsonicSongId } from './ids.ts';
+import { type LibraryScope, tracksOn } from '../../library/libraries.ts';
 import { NO_COVER } from '../../library/placeholder.ts';
 import { uniquePathOf } from './song-path.ts';
 import { addSongTags } from './song-tags.ts';
@@ -39,6 +40,7 @@ interface Asker {
   /** The people whose listening this person may see. */
   readonly visible: readonly Profile[];
   readonly library: Library;
+  readonly limit: LibraryScope | undefined;
 }
 
 type Person = Pick<Asker, 'people' | 'profile'>;
@@ -75,10 +77,11 @@ const playedShown = (count: Count | undefined): string | undefined =>
   count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : toSubsonicDate(count.lastAt);
 
 /** The person's own plays of an album's songs. */
-function albumCountOf({ people, profile, library }: Omit<Asker, 'visible'>, id: string): Count | undefined {
+function albumCountOf({ people, profile, library, limit }: Omit<Asker, 'visible'>, id: string): Count | undefined {
+  const album = albumOrOthers(library, id);
   let times = 0;
   let lastAt = 0;
-  for (const song of albumOrOthers(library, id)?.songs ?? []) {
+  for (const song of album ? tracksOn(library, limit, album) : []) {
     const { id: songId } = song;
     // Most songs have only one id, and passing it saves looking up the others.
     const storedIds = library.recordings.standsAlone(song) && !song.is('reissue') ? [songId] : undefined;
@@ -237,7 +240,7 @@ async function askerOf(call: Call): Promise<Asker> {
   const viewer = await viewerOf(call);
   const everyone = people.profiles.all().map((person) => person.profile);
   const visible = everyone.filter((person) => viewer.seesListeningOf(person));
-  return { people, profile: call.who.profile, library, visible };
+  return { people, profile: call.who.profile, library, limit: call.scope.limit, visible };
 }
 
 /** For a list of any length. Its songs are converted while the response is being sent. */
@@ -246,9 +249,9 @@ export async function songEntries(call: Call, songs: LazyList<SongJson>): Promis
   return songs.map((song) => songShown(asker, song));
 }
 
-/** Like `songEntries`. Songs that nobody has any more are left out. */
+/** Like `songEntries`. Songs that nobody has any more, or that are outside the limit, are left out. */
 export const songEntriesOf = async (call: Call, ids: readonly SongId[]): Promise<LazyList<Content>> =>
-  songEntries(call, await call.peer.songs.list(ids, { withHolders: false }));
+  songEntries(call, await call.scope.songs.list(ids, { withHolders: false }));
 
 const listConverter =
   <T>(show: (asker: Asker, thing: T) => Content) =>

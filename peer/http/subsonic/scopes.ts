@@ -69,6 +69,7 @@ const CALLS: Readonly<Record<ScopeKind, readonly string[]>> = {
     'getScanStatus',
     'ping',
     'startScan',
+    'streamStation',
     'tokenInfo',
     'updateInternetRadioStation',
     ...Object.keys(unsupported),

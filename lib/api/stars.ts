@@ -54,7 +54,7 @@ export const starRoutes = {
   'POST /api/stars': {
     summary: 'Like or unlike songs, albums and artists',
     audience: 'member',
-    scope: 'limit',
+    scope: 'unlimited',
     body: input(
       { profile, starred: flag },
       {

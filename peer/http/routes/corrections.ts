@@ -35,15 +35,15 @@ async function regroup(core: Core, who: NamedProfile, plan: (library: Library) =
 }
 
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
-  'GET /api/versions/:id': async ({ params, core }) => {
+  'GET /api/versions/:id': async ({ params, core, scope }) => {
     const library = await (await core.session()).catalog.library();
     const whole = groupOf(library, params.id);
     const parts = partsOf(whole).map((songs) => ({ songId: songs[0].id, songs: songs.length }));
     const choices = choicesOf(library, whole).map(([best]) => ({ songId: best.id }));
     return {
       isEdited: isEdited(library, whole),
-      parts: await withSongs(core, parts),
-      songs: await withSongs(core, choices),
+      parts: await withSongs({ core, scope }, parts),
+      songs: await withSongs({ core, scope }, choices),
     };
   },
 
@@ -64,14 +64,14 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'POST /api/versions/:id/undo': ({ params, who, core }) =>
     regroup(core, who, (library) => undone(library, groupOf(library, params.id))),
 
-  'GET /api/corrections': async ({ query, core }) => {
+  'GET /api/corrections': async ({ query, core, scope }) => {
     const all = await songData(core, async ({ corrections }) => [...(await corrections.inEffect())]);
     const nameOf = await core.people(({ profiles }) => profiles.currentName);
     const page = pageOf(all, query).map(([songId, fields]) => ({
       songId,
       fields: [...fields].map(([field, { value, by, at }]) => ({ field, value, by: nameOf(by), correctedAtMs: at })),
     }));
-    return { total: all.length, corrections: await withSongs(core, page) };
+    return { total: all.length, corrections: await withSongs({ core, scope }, page) };
   },
 
   'GET /api/corrections/:id/spoken-genre': async ({ params, core }) => {

@@ -77,7 +77,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     return { hidden: shown, songs, ...(await leftOutFor(core, who, viewer)), ...(explicitOff && { explicitOff }) };
   },
 
-  'POST /api/hidden': async ({ body, who, core }) => {
+  'POST /api/hidden': async ({ body, who, core, scope }) => {
     const things = [
       ...thingsOf('song', body.songs),
       ...thingsOf('artist', body.artists),
@@ -90,7 +90,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
 
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, [...things, ...sources])));
     await checkCanHide(sources, core, who.profile);
-    const named = await withNames(core, things);
+    const named = await withNames(scope.library, things);
     return written(core.people(({ hidden }) => hidden.hide(who, [...named, ...sources])));
   },
 

@@ -14,7 +14,7 @@ export const ratingHandlers: Handlers<typeof ratingRoutes> = {
       return rating === undefined ? [] : [{ song: query.song, rating }];
     });
     const page = pageOf(all, query).map(({ song: songId, rating }) => ({ songId, rating }));
-    return { total: all.length, ratings: await withSongsOrTags(core, page) };
+    return { total: all.length, ratings: await withSongsOrTags(call, page) };
   },
 
   'POST /api/ratings': ({ body, who, core }) => {

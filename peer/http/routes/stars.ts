@@ -26,7 +26,7 @@ export const starHandlers: Handlers<typeof starRoutes> = {
     });
     return {
       total: all.length,
-      stars: await withSongsOrTags(core, page),
+      stars: await withSongsOrTags(call, page),
       albums: albums.map(toJson),
       artists: artists.map(toJson),
     };
@@ -50,7 +50,7 @@ export const starHandlers: Handlers<typeof starRoutes> = {
     if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, an album or an artist');
     await checkNetworkTag(core, body.networkTag);
     if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things, body.at)));
-    const named = await withNames(core, things);
+    const named = await withNames((await core.session()).library, things);
     return written(core.people(({ stars }) => stars.star(who, named, body.at)));
   },
 };

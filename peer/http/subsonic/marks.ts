@@ -27,7 +27,7 @@ async function markable(
 
     const thing: Thing = { what: kind, id };
     const isGoneSong = kind === 'song' && library.song(id as SongId) === undefined;
-    const named = isGoneSong ? undefined : await unlessGone(() => withNames(peer, [thing]));
+    const named = isGoneSong ? undefined : await unlessGone(() => withNames(call.scope.library, [thing]));
     if (named) things.push(...named);
     else if (isRemoval) things.push(thing);
   }

@@ -53,12 +53,10 @@ const CALLS: Readonly<Record<ScopeKind, readonly string[]>> = {
     'savePlayQueue',
     'savePlayQueueByIndex',
     'setRating',
-    'star',
     'stream',
-    'unstar',
     'updatePlaylist',
   ],
-  unlimited: ['createBookmark', 'deleteBookmark', 'reportPlayback', 'scrobble'],
+  unlimited: ['createBookmark', 'deleteBookmark', 'reportPlayback', 'scrobble', 'star', 'unstar'],
   none: [
     'createInternetRadioStation',
     'deleteInternetRadioStation',

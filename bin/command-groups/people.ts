@@ -104,9 +104,9 @@ function declareAccounts(user: Command, all: AllOptions): void {
     .action(async (name, wanted, options) => (await commands()).explicit(name, wanted, all(options)));
 
   commandWithLogin(user, 'libraries')
-    .description('Limit a person or guest to some libraries (a filter, not a lock)')
+    .description('Limit a person or guest to some libraries')
     .argument('<name>', 'Their name')
-    .argument('[libraries...]', 'Libraries that their lists, searches and mixes show')
+    .argument('[libraries...]', 'Libraries that they may see and play')
     .option('--all', 'Lift the limit')
     .addHelpText('after', examples('user libraries Ben Kids Books --as Anna', 'user libraries Ben --all --as Anna'))
     .action(async (name, libraries, options) => (await commands()).libraries(name, libraries, all(options)));

@@ -201,6 +201,6 @@ export async function libraries(
   const written = await asked(options, (client) => client.api('POST /api/users/libraries', { body }));
   const text = options.all
     ? `${name} now has all libraries.`
-    : `${name} is limited to ${names.join(', ')}. This is a filter, not a lock: links and playlists still play.`;
+    : `${name} is limited to ${names.join(', ')}. Earlier downloads stay on their devices.`;
   tellWritten(options, written, printable(text));
 }

@@ -109,13 +109,13 @@ const UndoneImportSchema = object(
 export type UndoneImportJson = Infer<typeof UndoneImportSchema>;
 
 /** The fields that the routes for a single import share. */
-const singleImport = { audience: 'member', scope: 'limit', params: input({ id }), response: ImportSchema } as const;
+const singleImport = { audience: 'member', scope: 'none', params: input({ id }), response: ImportSchema } as const;
 
 export const importRoutes = {
   'POST /api/imports': {
     summary: 'Create an empty import for a profile',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     body: input({ profile }),
     response: ImportSchema,
   },
@@ -132,7 +132,7 @@ export const importRoutes = {
     ...singleImport,
     summary: "Add the playlists and rating tags in this computer's music folders",
     audience: 'owner',
-    scope: 'limit',
+    scope: 'none',
   },
   'POST /api/imports/:id/preview': { ...singleImport, summary: 'Start working out what the import would add' },
   'POST /api/imports/:id/apply': {
@@ -152,7 +152,7 @@ export const importRoutes = {
   'GET /api/imports': {
     summary: 'List past imports, newest first. An account sees only its own.',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     query: input({}, { profile }),
     response: array(PastImportSchema),
   },
@@ -206,13 +206,13 @@ export const playlistFileRoutes = {
   'GET /api/playlists/files': {
     summary: "List the playlist files in this computer's music folders",
     audience: 'owner',
-    scope: 'limit',
+    scope: 'none',
     response: FilesSchema,
   },
   'POST /api/playlists/import': {
     summary: 'Create a playlist from an M3U, PLS, XSPF or WPL file, or a smart playlist from an NSP file',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     body: input(
       {
         profile,
@@ -258,7 +258,7 @@ export const playlistFileRoutes = {
   'POST /api/songs/paths': {
     summary: 'Get the file paths of songs on this computer, for local players',
     audience: 'owner',
-    scope: 'limit',
+    scope: 'none',
     body: input({ songs: songIds }),
     response: PathsSchema,
   },

@@ -16,7 +16,7 @@ export const libraryLimitRoutes = {
     }),
   },
   'POST /api/users/libraries': {
-    summary: 'As an owner, limit a member or guest to some libraries, or lift the limit. It is a filter, not a lock.',
+    summary: 'As an owner, limit a member or guest to some libraries, or lift the limit.',
     audience: 'member',
     scope: 'none',
     body: input(

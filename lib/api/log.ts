@@ -87,7 +87,7 @@ export const logRoutes = {
     summary:
       'Read the event log: user activity, coordinator elections and role changes. The order is the same on every computer.',
     audience: 'listener',
-    scope: 'none',
+    scope: 'limit',
     query: input(
       {},
       {
@@ -130,7 +130,7 @@ export const logRoutes = {
     summary:
       'Subscribe to new log events (Server-Sent Events). Events may arrive out of order; sort them by lamport, origin, epoch and seq.',
     audience: 'listener',
-    scope: 'none',
+    scope: 'limit',
     type: 'text/event-stream',
     noHead: true,
   },

@@ -485,7 +485,7 @@ export const statusRoutes = {
   'GET /api/status': {
     summary: 'Show the status of this computer: members, roles, catalog and cache',
     audience: 'listener',
-    scope: 'none',
+    scope: 'limit',
     response: StatusSchema,
   },
   'GET /api/roles': {

@@ -154,7 +154,7 @@ export const uploadRoutes = {
   'GET /api/uploads': {
     summary: 'List the computers that accept uploads, and who has added what. A `catalog` event follows each change.',
     audience: 'listener',
-    scope: 'none',
+    scope: 'limit',
     response: UploadsSchema,
   },
   'POST /api/uploads': {

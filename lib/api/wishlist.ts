@@ -52,7 +52,7 @@ export const wishlistRoutes = {
   'GET /api/wishlist': {
     summary: "List the albums in a profile's imports that the library lacks. Without `limit`, all are listed.",
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     query: input(
       { profile },
       { ...paging, q, dismissed: { ...flag, description: 'True to list the albums that are not wanted instead' } },
@@ -62,14 +62,14 @@ export const wishlistRoutes = {
   'GET /api/wishlist.csv': {
     summary: "Download a profile's wishlist as CSV",
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     query: input({ profile }),
     type: 'text/csv',
   },
   'POST /api/wishlist/dismiss': {
     summary: 'Mark an album or artist on your wishlist as not wanted, or put it back',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     body: input({ profile, id, dismissed: flag }),
     response: WrittenSchema,
   },

@@ -1,7 +1,7 @@
 // The scope of one request to the API or from a music app, through which its handler reads the library.
 import type { Core } from '../core/core.ts';
 import type { LibraryApi } from '../library/browse.ts';
-import { type Scope, scopeOf } from '../library/scope.ts';
+import { isWithinLimit, type Scope, scopeOf } from '../library/scope.ts';
 import type { SongLookup } from '../library/song-lookup.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 
@@ -22,4 +22,11 @@ export async function openScope(
 
   const scope = scopeOf(people, profile, chosen);
   return { ...scope, library: library.within(scope), songs: core.songs.within(scope) };
+}
+
+/** Returns a test of whether the song, album, artist or genre with an id may be named to the caller. */
+export async function limitTest(core: Core, { limit }: Scope): Promise<(id: string) => boolean> {
+  if (limit === undefined) return () => true;
+  const library = await (await core.session()).catalog.library();
+  return (id) => isWithinLimit(library, limit, id);
 }

@@ -1,9 +1,11 @@
 // The part of the house's music that one request reads: a person's limit, and the library that they chose within it.
-import type { SongId } from '../../lib/ids.ts';
+import { isId, type SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { albumOrOthers } from '../../storage/library/other-songs.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import { type LibraryScope, librariesOfTrack } from './libraries.ts';
+import { genresWithin } from './genres.ts';
+import { type LibraryScope, librariesOfTrack, within } from './libraries.ts';
 
 /** An undefined part covers everything. */
 export interface Scope {
@@ -38,4 +40,17 @@ export function songWithin(library: Library, limit: LibraryScope | undefined, id
     return song !== undefined && librariesOfTrack(library, song).some((each) => allowed.includes(each));
   };
   return isAllowed(id) ? id : library.recordings.tracksOf(id).find(isAllowed);
+}
+
+/** Whether a song, album, artist or genre has music within a limit. Music that has left the library is within none. */
+export function isWithinLimit(library: Library, limit: LibraryScope | undefined, id: string): boolean {
+  if (limit === undefined) return true;
+  if (isId(id)) return songWithin(library, limit, id as SongId) !== undefined;
+
+  const album = albumOrOthers(library, id);
+  if (album) return within(library, limit).album(album);
+  const artist = library.artist(id);
+  if (artist) return within(library, limit).artist(artist);
+  const genre = library.genre(id);
+  return genre !== undefined && genresWithin(library, limit).all.includes(genre);
 }

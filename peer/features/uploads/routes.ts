@@ -1,6 +1,7 @@
 // Routes for adding music, and for deleting files.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
 import { type Caller, isOwner, viewerOf } from '../../http/auth/viewers.ts';
+import { limitTest } from '../../http/request-scope.ts';
 import type { Handlers } from '../../http/route.ts';
 import type { UploadRef } from './requests.ts';
 import type { MusicUploads } from './uploads.ts';
@@ -16,7 +17,15 @@ export const uploadHandlers = (uploads: MusicUploads): Handlers<typeof uploadRou
 
   'POST /api/inbox': ({ body }) => uploads.change(body.path, body.quotaBytes),
 
-  'GET /api/uploads': () => uploads.list(),
+  'GET /api/uploads': async ({ core, scope }) => {
+    const { inboxes, recent } = await uploads.list();
+    const isAllowed = await limitTest(core, scope);
+    const shown = recent.map((upload) => ({
+      ...upload,
+      albums: upload.albums.filter(({ id }) => isAllowed(id ?? '')),
+    }));
+    return { inboxes, recent: shown };
+  },
 
   'POST /api/uploads': async ({ who, body, core }) => {
     const upload = await uploads.create(who.name, body.files, body.inbox);

@@ -6,6 +6,7 @@ import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
+import { limitTest } from '../request-scope.ts';
 import type { Handlers } from '../route.ts';
 
 /** An owner doesn't see which private playlists others have pinned with the computer's own login. */
@@ -17,9 +18,18 @@ function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): Pinne
 }
 
 export const copyHandlers: Handlers<typeof copyRoutes> = {
-  'GET /api/safe': async ({ query, core, access, request }) => {
+  'GET /api/safe': async ({ query, core, scope, access, request }) => {
     const safe = await (await core.session()).copiesApi.safe(query.peer);
-    return (await access.managesComputer(request)) ? safe : withoutFolderNames(safe);
+    const shown = (await access.managesComputer(request)) ? safe : withoutFolderNames(safe);
+    if (!safe.vanishing) return shown;
+
+    const isAllowed = await limitTest(core, scope);
+    const narrow = <T extends { readonly songs: readonly { readonly id: string }[] }>(list: T): T => ({
+      ...list,
+      songs: list.songs.filter(({ id }) => isAllowed(id)),
+    });
+    const { lost } = safe.vanishing;
+    return { ...shown, vanishing: { ...narrow(safe.vanishing), ...(lost && { lost: narrow(lost) }) } };
   },
 
   'GET /api/pins': async ({ core }) => (await core.session()).copiesApi.pins(),

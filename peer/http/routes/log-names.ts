@@ -2,15 +2,16 @@
 // the events.
 import { type EventJson, PEER_FIELDS } from '../../../lib/api/log.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
-import type { Core } from '../../core/core.ts';
-
-type NamingPeer = Pick<Core, 'eventLog' | 'people' | 'songs'>;
+import type { ScopedCaller } from '../auth/viewers.ts';
 
 /** Adds the names of songs, playlists, people and machines. */
-export async function withEventNames(peer: NamingPeer, events: readonly EventJson[]): Promise<readonly EventJson[]> {
+export async function withEventNames(
+  { core: peer, scope }: ScopedCaller,
+  events: readonly EventJson[],
+): Promise<readonly EventJson[]> {
   const ids = [...new Set(events.map(({ song }) => song).filter((song) => typeof song === 'string'))] as SongId[];
   const [songs, { playlists, profiles }] = await Promise.all([
-    peer.songs.getMany(ids),
+    scope.songs.getMany(ids),
     peer.people((people) => ({
       playlists: new Map<unknown, string>(people.playlists.all().map(({ id, shownName }) => [id, shownName])),
       profiles: new Map<unknown, string>(people.profiles.all().map(({ profile, name }) => [profile, name])),

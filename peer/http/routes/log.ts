@@ -4,10 +4,13 @@
 import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
+import type { Core } from '../../core/core.ts';
 import { type LogQuery, withDeletion } from '../../core/event-log.ts';
+import type { Scope } from '../../library/scope.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
+import { limitTest, openScope } from '../request-scope.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { withEventNames } from './log-names.ts';
 
@@ -36,26 +39,43 @@ function queryOf(
   };
 }
 
+/** The id of an album, artist or genre in the key of a mark, whose event has the name. */
+const MARKED_ID = /\b(?:al|ar|ge)-[0-9a-f]{32}\b/;
+
+/** Returns a test of whether the caller may see an event, which needs its person and its music. */
+async function eventTest(
+  core: Core,
+  viewer: Viewer,
+  scope: Scope,
+): Promise<(event: Readonly<Record<string, unknown>>) => boolean> {
+  const isAllowed = await limitTest(core, scope);
+  return (event) => {
+    const music = event['song'] ?? MARKED_ID.exec(String(event['key']))?.[0];
+    return viewer.seesEvent(event) && (typeof music !== 'string' || isAllowed(music));
+  };
+}
+
 export const logHandlers: Handlers<typeof logRoutes> = {
   'GET /api/log': async (call) => {
-    const { core } = call;
+    const { core, scope } = call;
     const { names = false, ...query } = call.query;
     const viewer = await viewerOf(call);
     const log = await core.eventLog.read(
       queryOf(query, query.profile === undefined ? undefined : (await core.person(query.profile)).profile),
-      viewer.isUnrestricted ? undefined : (event) => viewer.seesEvent(event),
+      viewer.isUnrestricted ? undefined : await eventTest(core, viewer, scope),
     );
-    return names ? { ...log, events: await withEventNames(core, log.events) } : log;
+    return names ? { ...log, events: await withEventNames(call, log.events) } : log;
   },
 
   'GET /api/log/follow': async (call) => {
     const identity = await identityOf(call);
-    // Privacy settings can change while the stream is open, so each batch is checked against the current ones.
-    call.logStreams.follow(call.reply, (events) =>
-      call.core.people((people) => {
-        const viewer = new Viewer(people, identity);
-        return events.filter((event) => viewer.seesEvent(event)).map((event) => withDeletion(event, people.playlists));
-      }),
-    );
+    // Privacy settings and limits can change while the stream is open, so each batch is checked against the current ones.
+    call.logStreams.follow(call.reply, async (events) => {
+      const scope = await openScope(call.core, identity.kind === 'unrestricted' ? undefined : identity.profile);
+      return call.core.people(async (people) => {
+        const isShown = await eventTest(call.core, new Viewer(people, identity), scope);
+        return events.filter(isShown).map((event) => withDeletion(event, people.playlists));
+      });
+    });
   },
 };

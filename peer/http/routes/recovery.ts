@@ -11,7 +11,10 @@ import type { Handlers } from '../route.ts';
 import { pageOf, written } from '../shared.ts';
 
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
-  'GET /api/trash': async ({ query, core, access, request }) => {
+  'GET /api/trash': async ({ query, core, scope, access, request }) => {
+    // Nothing records which library a deleted song was in.
+    if (scope.limit) return { total: 0, withCopy: 0, songs: [] };
+
     await core.storage.noticeDisk();
     const { catalog, trash, members } = await core.session();
     const isComputerLogin = await access.managesComputer(request);

@@ -18,17 +18,18 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
     return reply.type(type).send(text);
   },
 
-  'GET /api/status': async ({ core, access, request }) => {
+  'GET /api/status': async ({ core, scope, access, request }) => {
     await (await core.session()).reachability.refresh();
     const mayReplace = await core.replacement.subject();
     const status = { ...(await core.status()), ...(mayReplace && { mayReplace }) };
     if (await access.managesComputer(request)) return status;
 
-    const { copies, trash } = status;
+    const { copies, trash, verification } = status;
     return {
       ...status,
       ...(copies && { copies: withoutFolderNames(copies) }),
       ...(trash && { trash: withoutLeftOut(trash) }),
+      ...(verification && scope.limit && { verification: { ...verification, damagedSongs: [] } }),
     };
   },
 

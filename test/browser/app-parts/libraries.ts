@@ -87,7 +87,7 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await page.locator('.side-house').click();
   await page.getByRole('button', { name: /^More.*: Gast/ }).click();
   await page.getByRole('menuitem', { name: 'Limit to libraries' }).click();
-  await page.getByText('It is a filter, not a lock').waitFor();
+  await page.getByText('They can only see and play').waitFor();
   await page.getByRole('switch', { name: 'Show all libraries' }).click();
   await page.getByRole('switch', { name: 'Kids' }).click();
   await page.getByRole('button', { name: 'Save' }).click();

@@ -36,7 +36,7 @@ const IN_ANY_LIBRARY: Readonly<Record<string, readonly string[]>> = {
     'GET /api/queues/:person/:id/entries',
   ],
   'records of what happened are complete': ['GET /api/plays', 'GET /api/log', 'GET /api/backup/profile'],
-  'managing a computer is about all its files': ['GET /api/files', 'GET /api/leave'],
+  'managing a computer is about all its files': ['GET /api/files', 'GET /api/leave', 'GET /api/safe'],
   'a song of Kids leads to more of Kids': ['GET /api/songs/:id/similar', 'GET /api/songs/:id/path'],
   'the protocol names no music folder for these': [
     'getArtist',
@@ -88,6 +88,7 @@ function suggestions(name: RouteName, person: Person, library: number | undefine
     ...Object.fromEntries(['song', 'songs', 'next', 'to'].map((field) => [field, [...ids['songs']!, copied.id]])),
     library: library ? [library] : [MUSIC, libraryIdOf('Kids')],
     q: WORDS,
+    peer: [peer.core.id],
     folder: ids['folders']!,
     file: ids['files']!,
     device: [DEVICE],

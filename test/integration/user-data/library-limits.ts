@@ -38,7 +38,7 @@ t.test('only an owner sets and lifts a limit, and only to libraries that exist',
     const args = ['user', 'libraries', 'Ben', ...words, '--as', 'Nora', '--password-stdin', '--data', where.data];
     return carryOut({ args, input: `${PASSWORD}\n` });
   };
-  t.match(await asNora('KIDS', 'kids', 'libros'), { code: 0, stdout: 'a filter, not a lock' });
+  t.match(await asNora('KIDS', 'kids', 'libros'), { code: 0, stdout: 'Ben is limited to' });
   t.not((await asNora()).code, 0);
   for (const by of [ben, machine(peer)]) t.equal(await limit(by, 'Ben'), 403);
   t.strictSame(await limitOn(peer, 'Ben'), { libraries: ['Kids', 'Books'], locked: true });

@@ -3,8 +3,9 @@
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { limitTest } from '../request-scope.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, withSongs, written } from '../shared.ts';
+import { pageOf, type ScopedCall, songData, withSongs, written } from '../shared.ts';
 import type { WrittenJson } from '../../../lib/api/fields.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -27,15 +28,31 @@ import type { NamedProfile } from '../../user-data/base/profile.ts';
  *  takes too many bytes, since every machine keeps it. */
 const COVER_PIXELS = [1_000, 700, 500];
 
-/** Saves the split or merge that `plan` describes. */
-async function regroup(core: Core, who: NamedProfile, plan: (library: Library) => Grouped): Promise<WrittenJson> {
+/** @throws PeerError NOT_FOUND if any of these songs or albums is outside the limit */
+async function checkLimit({ core, scope }: ScopedCall, ids: readonly string[]): Promise<void> {
+  if (!ids.every(await limitTest(core, scope))) throw new PeerError('NOT_FOUND', 'there is no such song or album');
+}
+
+/** Saves the split or merge that `plan` describes. It changes whole albums, so all their songs must be in the limit. */
+async function regroup(
+  call: ScopedCall & { readonly who: NamedProfile; readonly params: { readonly id: string } },
+  plan: (library: Library) => Grouped,
+): Promise<WrittenJson> {
+  const { core, who, params } = call;
+  await checkLimit(call, [params.id]);
   const group = plan(await (await core.session()).catalog.library());
+  await checkLimit(
+    call,
+    group.songs.map(({ id }) => id),
+  );
+
   const values = correctionsOf(group);
   return written(core.people(({ corrections }) => corrections.group(who, group.field, values)));
 }
 
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'GET /api/versions/:id': async ({ params, core, scope }) => {
+    await checkLimit({ core, scope }, [params.id]);
     const library = await (await core.session()).catalog.library();
     const whole = groupOf(library, params.id);
     const parts = partsOf(whole).map((songs) => ({ songId: songs[0].id, songs: songs.length }));
@@ -47,10 +64,11 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
     };
   },
 
-  'POST /api/versions/:id/split': ({ params, body, who, core }) => {
+  'POST /api/versions/:id/split': (call) => {
+    const { params, body } = call;
     const name = typedName(body.name, { what: 'the name of a version', charactersMax: VERSION_CHARACTERS_MAX });
     const { part, songs } = body;
-    return regroup(core, who, (library) => {
+    return regroup(call, (library) => {
       const whole = groupOf(library, params.id);
       if (part && !songs) return split(whole, { part, name });
       if (songs && !part) return splitSongs(library, whole, { songs, name });
@@ -58,14 +76,19 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
     });
   },
 
-  'POST /api/versions/:id/merge': ({ params: { id }, body: { other }, who, core }) =>
-    regroup(core, who, (library) => merged(library, { id, other })),
+  'POST /api/versions/:id/merge': async (call) => {
+    const { other } = call.body;
+    await checkLimit(call, [other]);
+    return regroup(call, (library) => merged(library, { id: call.params.id, other }));
+  },
 
-  'POST /api/versions/:id/undo': ({ params, who, core }) =>
-    regroup(core, who, (library) => undone(library, groupOf(library, params.id))),
+  'POST /api/versions/:id/undo': (call) =>
+    regroup(call, (library) => undone(library, groupOf(library, call.params.id))),
 
   'GET /api/corrections': async ({ query, core, scope }) => {
-    const all = await songData(core, async ({ corrections }) => [...(await corrections.inEffect())]);
+    const isAllowed = await limitTest(core, scope);
+    const inEffect = await songData(core, ({ corrections }) => corrections.inEffect());
+    const all = [...inEffect].filter(([song]) => isAllowed(song));
     const nameOf = await core.people(({ profiles }) => profiles.currentName);
     const page = pageOf(all, query).map(([songId, fields]) => ({
       songId,
@@ -74,18 +97,22 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
     return { total: all.length, corrections: await withSongs({ core, scope }, page) };
   },
 
-  'GET /api/corrections/:id/spoken-genre': async ({ params, core }) => {
+  'GET /api/corrections/:id/spoken-genre': async ({ params, core, scope }) => {
+    await checkLimit({ core, scope }, [params.id]);
     const genre = await songData(core, ({ corrections }) => corrections.spokenGenreOf(params.id));
     return genre === undefined ? {} : { genre };
   },
 
-  'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core }) => {
+  'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core, scope }) => {
+    await checkLimit({ core, scope }, ids);
     const picture = cover === undefined ? undefined : await coverFrom(core, cover);
     return core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture }));
   },
 
-  'POST /api/corrections/undo': ({ body, who, core }) =>
-    core.people(({ corrections }) => corrections.undo(who, body.songs)),
+  'POST /api/corrections/undo': async ({ body, who, core, scope }) => {
+    await checkLimit({ core, scope }, body.songs);
+    return core.people(({ corrections }) => corrections.undo(who, body.songs));
+  },
 
   'POST /api/corrections/revert': ({ body, who, core }) =>
     core.people(({ corrections }) => corrections.revert(who, body.editedAtMs)),

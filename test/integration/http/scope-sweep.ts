@@ -263,6 +263,16 @@ t.test('a limited person reads nothing from outside the limit', async (t) => {
   t.ok(leaks['GET /api/backup/profile'], 'apart from their backup');
 });
 
+t.test('a limited person edits and regroups only what is within the limit', async (t) => {
+  const edit = async (song: string) =>
+    (await ben.caller.ask('POST /api/corrections', { body: { profile: 'Ben', songs: [song], year: 1994 } })).status;
+  t.equal(await edit(first.id), 404);
+  t.equal(await edit(copied.id), 200);
+
+  const split = { params: { id: copied.albumId }, body: { profile: 'Ben', name: 'Mine', songs: [copied.id] } };
+  t.equal((await ben.caller.ask('POST /api/versions/:id/split', split)).status, 404, 'half of this album is outside');
+});
+
 t.test('no change answers with anything from outside the limit, or unlocks it', async (t) => {
   const changes = ROUTES.filter((name) => !READS.includes(name));
   const aboutMusic = changes.filter((name) => routes[name].scope !== 'none');

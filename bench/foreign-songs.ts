@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { NO_DETAILS } from '../lib/music/file-details.ts';
 import { contentId, type EpochId, type FileId, hex, type NetworkId, type PeerId, type SongId } from '../lib/ids.ts';
-import { networkHash, openNetwork } from '../lib/crypto/network-key.ts';
+import { type Network, networkHash, openNetwork } from '../lib/crypto/network-key.ts';
 import type { Operation } from '../lib/protocol/operation.ts';
 import { encodeHolding, type FileDescription, holdingKey } from '../lib/music/song.ts';
 import { EMPTY_VECTOR } from '../lib/protocol/vector.ts';
@@ -71,10 +71,10 @@ export function foreignLogs(rows: readonly Row[], origins: number): ForeignLog[]
 /** Puts them into the database of a peer that does not run, as members of the open network of this name. */
 export async function writeForeignLogs(
   dataFolder: string,
-  { network, id, logs }: { readonly network: string; readonly id: NetworkId; readonly logs: Iterable<ForeignLog> },
+  { network, id, logs }: { readonly network: Network | string; readonly id: NetworkId; readonly logs: Iterable<ForeignLog> },
 ): Promise<void> {
   const database = await openDatabase(dataFolder);
-  const store = new OperationStore(database, hex(networkHash(openNetwork(network))));
+  const store = new OperationStore(database, hex(networkHash(typeof network === 'string' ? openNetwork(network) : network)));
   const isNew = (await store.load()).digest === null;
   if (isNew)
     await store.commit({

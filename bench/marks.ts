@@ -1,15 +1,14 @@
 // Compares the CPU time of a restart, of Home and of a like with release 0.10, in a heavy listener's house in which
 // each program has liked the same albums and artists.
 //   node bench/marks.ts [files] [rounds]
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { HTTP_CHANGES_PER_SECOND } from '../lib/limits.ts';
 import { Listener } from '../test/fixtures/clients/listener.ts';
-import { releasedProgram, TENTH } from '../test/fixtures/released.ts';
 import { quantile } from './figures.ts';
+import { bundleOfTenth } from './released-bundle.ts';
 import { printHeader, printResult, time } from './rows.ts';
 import { costOf, untilQuiet } from './scale/cost.ts';
 import { cpuMs } from './scale/usage.ts';
@@ -23,15 +22,6 @@ const RATIO_MAX = 1.05;
 const MEASUREMENTS = ['a restart', 'Home', 'a like'] as const;
 
 type Costs = Record<(typeof MEASUREMENTS)[number], number>;
-
-/** Tests run a release file by file, but its users start a bundle, which is quicker. */
-function bundleOfTenth(folder: string): string {
-  const release = join(releasedProgram(TENTH), '../../..');
-  cpSync(release, folder, { recursive: true, filter: (path) => relative(release, path) !== 'node_modules' });
-  symlinkSync(join(release, 'node_modules'), join(folder, 'node_modules'), 'junction');
-  execFileSync(process.execPath, ['scripts/bundle.mjs'], { cwd: folder });
-  return join(folder, 'build/program/spotify-peer.js');
-}
 
 async function idsOf(api: Listener, what: keyof typeof LIKED, offset: number, limit: number): Promise<string[]> {
   const page = await api.get(`${what}?offset=${offset}&limit=${limit}`);

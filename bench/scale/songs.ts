@@ -54,7 +54,7 @@ export function idsAt(index: number): { readonly song: SongId; readonly file: Fi
   return { song: contentId(`song/${name}`), file: contentId(`file/${name}`) };
 }
 
-function* logsOf(songs: number): Generator<ForeignLog> {
+export function* logsOf(songs: number): Generator<ForeignLog> {
   for (let first = 0; first < songs; first += SONGS_PER_ORIGIN) {
     const origin = contentId<PeerId>(`origin/${first}`);
     const epoch = contentId(`epoch/${first}`).slice(0, 16) as EpochId;

@@ -542,6 +542,8 @@ export const DURATION_MS_MAX = 7 * 86_400_000;
 export const GENRE_CHARACTERS_MAX = 32;
 /** Folders in folders; deeper is a loop that inodes did not show (network and FUSE mounts). */
 export const FOLDER_DEPTH_MAX = 32;
+/** The paths under which one folder is listed. Links to folders of links multiply them, and each costs registers. */
+export const FOLDER_PATHS_MAX = 32;
 /** Files of one machine: a delta of DELTA_BYTES_MAX carries them all. */
 export const FILES_MAX = 1_000_000;
 /** A scan worker that reads nothing for so long hangs, in a parser or in a dead disk. */

@@ -170,7 +170,10 @@ const SongFileSchema = object(
   },
   {
     path: { ...text, description: "Exact full path. Only for this computer's files, with its token or login." },
-    location: { ...text, description: 'For display: `path`, or else the path below a shown music folder' },
+    location: {
+      ...text,
+      description: 'For display: `path` without links to folders, or else the path below a shown music folder',
+    },
   },
 );
 export type SongFileJson = Infer<typeof SongFileSchema>;

@@ -17,6 +17,7 @@ import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { isOriginal } from '../../../storage/files/verify-original.ts';
+import { LinkedFiles } from '../../../storage/linked-files.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
@@ -79,6 +80,7 @@ type LookListener = (folders: ReadonlySet<string> | undefined) => void;
 
 export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
+  readonly linkedFiles: LinkedFiles;
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
@@ -124,6 +126,7 @@ export class OwnMusic implements MachineMusic {
     this.background = options.background;
 
     this.files = new FileStore(database, clock);
+    this.linkedFiles = new LinkedFiles(database, this.files);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
     this.caches = {
@@ -227,6 +230,7 @@ export class OwnMusic implements MachineMusic {
         this.#emitLook(looked);
         this.#reportLosses().catch((error: unknown) => this.#logReadError(error));
       },
+      onOtherPaths: (found) => this.linkedFiles.update(found).catch(this.scanFailed),
       onSongsLost: () => void (this.#hasReportedLosses = false),
       onLostPaths: () => {
         latest()?.unreadable.scanned([]);

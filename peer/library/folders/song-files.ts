@@ -1,10 +1,12 @@
 // Lists the files of songs in the computers' music folders, with as much of their paths as the caller may see.
+import { basename, dirname, join } from 'node:path';
 import type { SongFileJson } from '../../../lib/api/songs.ts';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import type { FileId, PeerId, SongId } from '../../../lib/ids.ts';
 import { sizeOf } from '../../../lib/music/song.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import { lookUpRealPath } from '../../../storage/gate/look-up.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { OriginalFile } from '../../../storage/library/table/holder-table.ts';
 import type { Members } from '../../members/members.ts';
@@ -37,6 +39,12 @@ function publicPlacesOf({ timesStored }: OriginalFile, shown: readonly ShownPath
   const locations = shown.map(({ path }) => path.join('/')).sort();
   const hidden = Array.from({ length: Math.max(0, timesStored - locations.length) }, () => ({}));
   return [...locations.map((location) => ({ location })), ...hidden];
+}
+
+/** Where a file really is, if it was scanned through a link to its folder. A file that is a link keeps its own name. */
+async function locationOf(path: string): Promise<string> {
+  const folder = await lookUpRealPath(dirname(path), { group: 'song files' });
+  return displayPath(folder === undefined ? path : join(folder, basename(path)));
 }
 
 export class SongFiles {
@@ -89,6 +97,8 @@ export class SongFiles {
 
   async #fullPathsOf(file: FileId): Promise<Place[]> {
     const known = await this.#options.files.copiesOf(file);
-    return known.map(({ path }) => ({ path, location: displayPath(path) }));
+    const places: Place[] = [];
+    for (const { path } of known) places.push({ path, location: await locationOf(path) });
+    return places;
   }
 }

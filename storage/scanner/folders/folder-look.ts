@@ -139,6 +139,12 @@ interface Visit {
   readonly isLink?: boolean;
 }
 
+interface Subfolder {
+  readonly folder: SeenFolder;
+  readonly parent: Place;
+  readonly visit: Pick<Visit, 'isParentNew' | 'isAsked'>;
+}
+
 export class FolderLook {
   readonly #options: FolderLookOptions;
   readonly #folders: KnownFolders;
@@ -163,6 +169,8 @@ export class FolderLook {
   /** The folders to warn of that are not in `#missing`, with the reason. */
   readonly #refused = new Map<string, string>();
   readonly #problems: LookProblem[] = [];
+  /** They are followed last, so that a folder is found under its real path, or under the one that its songs are known by. */
+  readonly #newLinks: Subfolder[] = [];
 
   constructor(options: FolderLookOptions) {
     this.#options = options;
@@ -185,6 +193,7 @@ export class FolderLook {
       for (const root of this.#isFull ? roots : roots.filter(isPrompt)) await this.#visitRoot(root, this.#isFull);
       // Parents come first, because they decide whether their subfolders are left out.
       for (const folder of [...asked].sort()) if (!isWithin(dirname(folder), silent)) await this.#visitAsked(folder);
+      for (const link of this.#newLinks) await this.#visitSubfolder(link);
     } finally {
       this.#lister.close();
     }
@@ -270,16 +279,26 @@ export class FolderLook {
     const isDeep = rules.length === 0 && !this.#options.nested?.length;
     for (const [i, folder] of listing.folders.entries()) {
       if (this.#isFull && i % SIBLINGS_AHEAD === 0 && !isWithin(path, this.#away)) await this.#ahead.list(place, listing.folders.slice(i, i + SIBLINGS_AHEAD), { isDeep });
-      if (await this.#isElsewhere(folder)) {
-        if (!folder.link) this.#folders.addSecondName(folder);
-        continue;
-      }
-      const disk = diskOf(folder, place, this.#options.mounts);
-      if (disk === folder.path) this.#options.gates?.add(disk);
-      // A disk has to be seen connected once for its pulling to be recognised.
-      if (disk !== place.disk && !this.#folders.get(folder.path)) await this.#probe(folder.path);
-      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isLink: folder.link, isTreeTop: disk !== place.disk });
+      const subfolder = { folder, parent: place, visit: below };
+      if (folder.link && !this.#options.index.isPopulated(folder.path)) this.#newLinks.push(subfolder);
+      else await this.#visitSubfolder(subfolder);
     }
+  }
+
+  async #visitSubfolder({ folder, parent, visit }: Subfolder): Promise<void> {
+    const { path, identity, link } = folder;
+    const owner = await this.#otherOwnerOf(folder);
+    if (owner !== undefined) {
+      // A link may have replaced a folder of the same name.
+      if (this.#folders.get(path) && !this.#listed.has(path)) this.#lost.add(path);
+      return this.#folders.addSecondName({ ...folder, owner });
+    }
+
+    const disk = diskOf(folder, parent, this.#options.mounts);
+    if (disk === path) this.#options.gates?.add(disk);
+    // A disk has to be seen connected once for its pulling to be recognised.
+    if (disk !== parent.disk && !this.#folders.get(path)) await this.#probe(path);
+    await this.#visit({ path, identity, disk }, { ...visit, isLink: link, isTreeTop: disk !== parent.disk });
   }
 
   async #sift(path: string, { listing, ignoreFiles }: Contents): Promise<Sifted> {
@@ -393,10 +412,13 @@ export class FolderLook {
     else this.#problems.push({ path: file.path, reason: ONLINE_ONLY });
   }
 
-  /** Whether a folder was found under another path that is still there: a loop, or the same folder linked twice. */
-  async #isElsewhere({ path, identity }: SeenFolder): Promise<boolean> {
+  /** The other path under which a folder was found, if that is still there: a loop, or the same folder linked twice. */
+  async #otherOwnerOf({ path, identity }: SeenFolder): Promise<string | undefined> {
     const owner = this.#folders.ownerOf(identity);
-    return owner !== undefined && owner !== path && !this.#lost.has(owner) && (await this.#folders.isUnchanged(owner));
+    if (owner === undefined || owner === path || isWithin(owner, this.#lost)) return undefined;
+    // A music folder is listed even if a link to it came first. Its subfolders then stay with the link.
+    const cameFirst = this.#options.roots.includes(owner) && this.#folders.get(path)?.identity === identity && !this.#folders.isExcluded(path);
+    return !cameFirst && (await this.#folders.isUnchanged(owner)) ? owner : undefined;
   }
 
   #fail({ path, reason }: Problem): void {

@@ -1,11 +1,13 @@
 // The music folders and everything below them, as last seen. A look is one scan that compares them with the known
 // files. A place is a folder that may go and return, such as a music folder or a disk inside one.
 import { basename, dirname, resolve, sep } from 'node:path';
+import { groupBy } from '../../../lib/collections/group-by.ts';
 import { REFUSED_FOLDERS_CHECKED_MAX } from '../../../lib/limits.ts';
 import type { DiskOf } from '../../disks/disk.ts';
 import { entriesOf } from '../../gate/entries.ts';
 import { mountPoints } from '../../gate/mounts.ts';
 import { isDiskFault, probe } from '../../gate/presence.ts';
+import type { FoundPaths } from '../../linked-files.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';
@@ -16,6 +18,7 @@ import { KnownFolders } from './known-folders.ts';
 import { KnownMounts } from './known-mounts.ts';
 import { LookSigns } from './look-signs.ts';
 import { type Judgement, MissingFiles } from './missing-files.ts';
+import { otherPathsIn } from './other-paths.ts';
 import { type PlaylistPaths, playlistPathsIn } from './playlist-paths.ts';
 import { outermostOf } from './unreadable-folders.ts';
 
@@ -95,6 +98,23 @@ export class FolderTree {
     return playlistPathsIn(this.#folders, this.#options.roots);
   }
 
+  /** The paths that lead to folders whose files are known by another. Call this once the index has taken in the look. */
+  otherPaths({ changed, rootProblems }: Pick<Look, 'changed' | 'rootProblems'>): FoundPaths {
+    const { roots, nested = [], kept = [], index } = this.#options;
+    const unread = this.#folders.secondNames.size > 0 ? groupBy(changed, ({ path }) => dirname(path)) : undefined;
+    const namesIn = (folder: string): string[] => {
+      const paths = [...index.filesIn(folder), ...(unread?.get(folder) ?? []).map(({ path }) => path)];
+      return [...new Set(paths)].map((path) => basename(path));
+    };
+
+    const away = new Set([...kept, ...rootProblems.map(({ path }) => path)]);
+    return {
+      paths: otherPathsIn({ folders: this.#folders, musicFolders: [...roots, ...nested], namesIn }),
+      isUnknown: (path, folder) =>
+        isWithin(path, away) || isWithin(folder, away) || (!this.has(folder) && index.isPopulated(folder)),
+    };
+  }
+
   get filesOnOtherDisks(): readonly string[] {
     return this.#folders.filesOnOtherDisks();
   }
@@ -111,13 +131,16 @@ export class FolderTree {
   async look(asked?: ReadonlySet<string>): Promise<Look> {
     const end = this.#signs.begin();
     const part = asked && (await this.#find(asked));
-    const ofPart = part && (await this.#missingFiles.judgePart(part, this.#signs.current()));
+    // A folder that has lost its path may still be there under a second name, and then its songs weren't deleted.
+    const isEnough = part && !this.#folders.dropOrphanedNames();
+    const ofPart = isEnough && (await this.#missingFiles.judgePart(part, this.#signs.current()));
     if (part && ofPart) {
       end(asked);
       return lookOf(part, ofPart, { isFull: false });
     }
 
     const all = await this.#find(undefined);
+    this.#folders.dropOrphanedNames();
     const ofAll = await this.#missingFiles.judgeAll(all, this.#signs.current());
     end(undefined);
 

@@ -1,4 +1,5 @@
-// The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
+// The folders found by previous scans. A folder that is reachable by several paths is only listed under one of them,
+// its owner.
 import { dirname } from 'node:path';
 import { type ArtistFile, type GuestFiles, guestFilesOf } from './artist-files.ts';
 import { deviceOf, identityOf, type Place, type SeenFile, type SeenFolder, type StatOf } from './folder.ts';
@@ -20,6 +21,11 @@ interface Findings {
   readonly guestFiles?: readonly ArtistFile[];
 }
 
+/** A path to a folder that is listed under another. */
+export interface SecondName extends SeenFolder {
+  readonly owner: string;
+}
+
 export class KnownFolders {
   readonly #places = new FolderMap<Place>();
   /** Maps a folder's identity to its path. */
@@ -37,8 +43,8 @@ export class KnownFolders {
   readonly unscanned = new Map<string, readonly string[]>();
   /** `Listing.playlists` of the folders that have any. */
   readonly playlists = new Map<string, readonly string[]>();
-  /** By parent, the folders that aren't links and weren't listed, because they belong to another path. */
-  readonly secondNames = new Map<string, readonly SeenFolder[]>();
+  /** By parent, the folders that weren't listed, because they belong to another path. */
+  readonly secondNames = new Map<string, SecondName[]>();
   readonly #rules = new Map<string, IgnoreRules>();
   readonly #artistFiles = new Map<string, readonly ArtistFile[]>();
   readonly #guestFiles = new Map<string, readonly ArtistFile[]>();
@@ -78,9 +84,18 @@ export class KnownFolders {
   }
 
   /** It is remembered until its parent is added again. */
-  addSecondName(folder: SeenFolder): void {
-    const parent = dirname(folder.path);
-    this.secondNames.set(parent, [...(this.secondNames.get(parent) ?? []), folder]);
+  addSecondName(name: SecondName): void {
+    this.secondNames.getOrInsert(dirname(name.path), []).push(name);
+  }
+
+  /** Forgets the second names whose owner is gone, excluded or another folder now. @returns whether there were any */
+  dropOrphanedNames(): boolean {
+    const hasOwner = ({ owner, identity }: SecondName): boolean =>
+      this.#places.get(owner)?.identity === identity && !this.#excluded.has(owner);
+
+    const outdated = [...this.secondNames].filter(([, names]) => !names.every(hasOwner));
+    for (const [parent, names] of outdated) this.secondNames.set(parent, names.filter(hasOwner));
+    return outdated.length > 0;
   }
 
   #musicFolderOf(place: Place): Place {

@@ -26,7 +26,7 @@ export function playlistPathsIn(folders: KnownFolders, roots: readonly string[])
   return { paths: [...paths], isAnyFolderAway: roots.some((root) => unreadable.has(root) || isBare(root)) };
 }
 
-/** A folder is only listed under the first path that leads to it, which may go through a link.
+/** A folder is only listed under one of the paths that lead to it, which may go through a link.
  *  @returns a function that gives the paths of a listed folder that don't */
 function directPathFinder(folders: KnownFolders, roots: readonly string[]): (folder: string) => string[] {
   const secondNames = new Map<string, string[]>();
@@ -43,8 +43,8 @@ function directPathFinder(folders: KnownFolders, roots: readonly string[]): (fol
 
   for (const [parent, subfolders] of folders.secondNames) {
     if (!directPathsOf(parent).includes(parent)) continue;
-    for (const { path, identity } of subfolders)
-      if (!ignorerOf(path, [], folders.rulesIn(parent)))
+    for (const { path, identity, link } of subfolders)
+      if (!link && !ignorerOf(path, [], folders.rulesIn(parent)))
         secondNames.set(identity, [...(secondNames.get(identity) ?? []), path]);
   }
   return directPathsOf;

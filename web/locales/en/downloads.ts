@@ -7,6 +7,7 @@ export const downloads = {
   partly: (percent: string) => `${percent} downloaded`,
   failed: (count: number) => `${number(count)} unavailable right now`,
   gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
+  goneFolder: 'Downloaded folder',
   heardOffline: (title: string, time: string) => `While offline, you listened to ${title} up to ${time}.`,
   continueThere: 'Continue from there',
   keepPlace: 'Dismiss',

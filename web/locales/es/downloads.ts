@@ -7,6 +7,7 @@ export const downloads: typeof english.downloads = {
   partly: (percent) => `${percent} descargado`,
   failed: (count) => `No disponibles ahora: ${number(count)}`,
   gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
+  goneFolder: 'Carpeta descargada',
   heardOffline: (title, time) => `Sin conexión, escuchaste ${title} hasta ${time}.`,
   continueThere: 'Continuar desde ahí',
   keepPlace: 'Descartar',

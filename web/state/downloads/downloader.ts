@@ -19,7 +19,7 @@ import { storeMissingChapters } from './chapters.ts';
 import { withStoredTracks } from './cue-tracks.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { withChanges } from './library/playlists.ts';
-import { currentList, currentLists, rememberListener } from './lists.ts';
+import { asGone, currentList, currentLists, rememberListener } from './lists.ts';
 import { withRoomMade } from './moved-lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
@@ -235,7 +235,7 @@ export class Downloader {
         (lists) => lists.map((one) => withStoredTracks(one, list, (id) => this.has(id))),
         (error: Error) =>
           error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
-            ? [{ ...list, isGone: true }]
+            ? [asGone(list)]
             : [list],
       );
       if (latest[0] === list) unchecked.push(list);

@@ -8,6 +8,7 @@ import { askComputer } from '../../api/client.ts';
 import { NoResponseError } from '../../api/machines.ts';
 import { isStored } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
+import { downloads as words } from '../../locales/later-texts.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { isAmong, recordingOf } from '../library/marks.ts';
 import { setAside } from './moved-lists.ts';
@@ -30,7 +31,14 @@ const albumPage = ({ album, tracks }: AlbumPageJson): Page => ({
   rows: tracks.map((song) => ({ song })),
 });
 
-async function pageOf({ href, name, songs: stored }: Download, offset: number): Promise<Page> {
+/** A list that the house no longer has. A folder loses its name, because it may have been hidden. */
+export const asGone = (list: Download): Download => ({
+  ...list,
+  ...(list.href.startsWith('/folders/') && { name: words.goneFolder }),
+  isGone: true,
+});
+
+async function pageOf({ href, name, isGone, songs: stored }: Download, offset: number): Promise<Page> {
   const [, kind, id = ''] = href.split('/');
   if (kind === 'playlists') {
     const { items, ...playlist } = await askComputer('GET /api/playlists/:id', {
@@ -53,7 +61,9 @@ async function pageOf({ href, name, songs: stored }: Download, offset: number): 
     const { total, songs } = await askComputer('GET /api/tree/songs', { query });
     // Hiding makes other folders go but only empties the top one, whose download keeps its songs as theirs do.
     const kept = total === 0 ? stored.slice(offset, offset + limit) : songs;
-    return { about: { name, ...(total === 0 && { isGone: true }) }, rows: kept.map((song) => ({ song })) };
+    const back = isGone && id ? await askComputer('GET /api/tree', { query: { folder: id, limit: 1 } }) : undefined;
+    const about = { name: back?.folder.name ?? name, ...(total === 0 && { isGone: true }) };
+    return { about, rows: kept.map((song) => ({ song })) };
   }
   return albumPage(await askComputer('GET /api/albums/:id', { params: { id } }));
 }

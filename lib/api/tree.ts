@@ -25,7 +25,7 @@ const FolderPageSchema = object({
   totalFolders: { ...count, description: 'Number of its subfolders' },
   totalSongs: { ...count, description: 'Number of its own songs' },
   folders: array(FolderSchema, { description: 'Subfolders, sorted by name' }),
-  songs: array(TrackSchema, { description: 'Its own songs, sorted by file name' }),
+  songs: array(TrackSchema, { description: 'Its own songs: a whole album or disc in its order, others by file name' }),
 });
 export type FolderPageJson = Infer<typeof FolderPageSchema>;
 

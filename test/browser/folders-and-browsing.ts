@@ -25,6 +25,8 @@ const live = { artist: 'The Tides', album: 'Live', year: 1977, genre: 'Rock' };
 const SONGS: Record<string, FixtureTags> = {
   'Bootlegs/1977/a opener.flac': { ...live, title: 'Zenith', track: 2 },
   'Bootlegs/1977/b closer.flac': { ...live, title: 'Anchor', track: 1 },
+  // Without this song, the folder 1977 would hold the whole album, and have its order.
+  'Classical/encore.flac': { ...live, title: 'Encore', track: 3 },
   'Bootlegs/interview.flac': { title: 'Interview', artist: 'The Tides', album: 'Talk', year: 1994, genre: 'Rock' },
   'Classical/fugue.flac': { title: 'Fugue', album: 'Organ', year: 1998, genre: 'Baroque', comments: byBach },
   'Books/one.flac': { title: 'One', album: 'Novel', year: 2011, genre: 'Audiobook', comments: [['COMPOSER', 'Nell']] },
@@ -171,12 +173,12 @@ appTest('browsing the library', async (t, watch) => {
     await go(page, '/downloads');
     await asMachine(peer, '/api/folders/show', { path: music, isShown: false });
     await page.getByText(downloads.gone).waitFor();
-    await reads(page, '.downloads li h2', ['Bootlegs']);
+    await reads(page, '.downloads li h2', [downloads.goneFolder]);
 
     watch.expect(UNREACHABLE);
     await peer.stop();
     await browseTo(page, browse.folders);
-    await openTile(page, 'Bootlegs');
+    await openTile(page, downloads.goneFolder);
     await reads(page, '.song-title', ['Interview', 'Anchor', 'Zenith']);
     await page.locator('.song-title', { hasText: 'Anchor' }).click();
     await shows(page, 'Anchor');

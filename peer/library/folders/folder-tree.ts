@@ -161,11 +161,17 @@ export class FolderTree {
   }
 
   #markChanged(directories: Directories, library: Library): void {
-    const rows = library.changesSince(this.#libraryVersion)?.songs;
+    const changes = library.changesSince(this.#libraryVersion);
+    const rows = changes?.songs;
     const mayHaveOne = mayHaveAny(Array.from(rows ?? [], (row) => library.glanceAtRow(row).audio));
+    // A song in another folder can decide whether this one holds its whole album.
+    const isOnChangedAlbum = (row: number | undefined): boolean => {
+      const album = row === undefined ? undefined : library.glanceAtRow(row).album?.of;
+      return album !== undefined && changes?.albums.has(album) === true;
+    };
     for (const directory of directories.all()) {
       const hasChanged = !rows || directory.rows.some((row) => rows.has(row)) || directory.pieces?.some(mayHaveOne);
-      if (hasChanged) directories.stale.add(directory);
+      if (hasChanged || isOnChangedAlbum(directory.rows[0])) directories.stale.add(directory);
     }
   }
 }

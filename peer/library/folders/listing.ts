@@ -3,6 +3,7 @@ import { sortedIndexes, type Steps } from '../../../lib/async/in-turns.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { COLUMN } from '../../../storage/library/table/columns.ts';
+import { discOf, inPlayingOrder } from '../../../storage/library/track-order.ts';
 import { compareNames } from './directories.ts';
 import type { ShownFile } from './piece.ts';
 
@@ -30,8 +31,27 @@ export const listedIn = (files: readonly ShownFile[], library: Library): ListedF
     return entriesOfFile(file, library).map((entry) => ({ name, row: entry.cell(COLUMN.leader) || entry.row }));
   });
 
-/** The rows of some files' tracks, in the order of the files' names. Each track is listed once. */
+/** The rows in their album's order, if they are one whole album. Whole discs count too, because an album with a
+ *  folder for each disc is played folder by folder. */
+function inAlbumOrder(rows: ReadonlySet<number>, library: Library): number[] | undefined {
+  const [first = 0] = rows;
+  const album = library.glanceAtRow(first).album?.of;
+  if (!album || album.isOthers || album.songs.size < rows.size) return undefined;
+
+  const discs = new Set(Array.from(rows, (row) => discOf(library.glanceAtRow(row))));
+  const onDiscs = [...album.songs].filter((song) => discs.has(discOf(song)));
+  if (onDiscs.length !== rows.size || !onDiscs.every(({ row }) => rows.has(row))) return undefined;
+  return inPlayingOrder(album.songs)
+    .filter(({ row }) => rows.has(row))
+    .map(({ row }) => row);
+}
+
+/** The rows of a folder's tracks: a whole album in its own order, and anything else in the order of the files' names.
+ *  Each track is listed once. */
 export function* rowsInOrder(listed: readonly ListedFile[], library: Library): Steps<number[]> {
+  const ofAlbum = inAlbumOrder(new Set(listed.map(({ row }) => row)), library);
+  if (ofAlbum) return ofAlbum;
+
   const at = (i: number): ListedFile => listed[i] as ListedFile;
   // Without a tie-break, the order of two files with one name would depend on which register arrived first.
   const audioAt = (i: number): string => library.glanceAtRow(at(i).row).audio;

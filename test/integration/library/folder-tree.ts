@@ -14,8 +14,9 @@ import { home } from '../../fixtures/whole-peer.ts';
 
 const LIVE = { ARTIST: 'Nora', ALBUM: 'Live' };
 const SHOWN = {
-  'Bootlegs/1977/10 matrix.flac': { ...LIVE, TITLE: 'Encore', TRACKNUMBER: '1' },
-  'Bootlegs/1977/2 opener.flac': { ...LIVE, TITLE: 'Opener', TRACKNUMBER: '2' },
+  // The names are in another order than the album, which every list has to follow.
+  'Bootlegs/1977/a matrix.flac': { ...LIVE, TITLE: 'Encore', TRACKNUMBER: '2' },
+  'Bootlegs/1977/b opener.flac': { ...LIVE, TITLE: 'Opener', TRACKNUMBER: '1' },
   'Bootlegs/Children/duck.flac': { ARTIST: 'Pip', ALBUM: 'Pond', TITLE: 'Duck' },
   'Zoo & <more>/lion.flac': { ARTIST: 'Leo', ALBUM: 'Zoo', TITLE: 'Lion' },
   'loose.flac': { ARTIST: 'Kit', TITLE: 'Loose' },

@@ -92,7 +92,7 @@ t.test('folders with one path are one, and names are in their natural order', as
   const { show, name, lines, tree } = house(t);
   const shared = file('Shared', { track: 3 });
   show(DESK, 'Café/10', { '10 a.mp3': file('Ten', { track: 1 }), '2 b.mp3': file('Two', { track: 2 }), z: shared });
-  show(LAPTOP, 'Cafe\u0301/10', { 'z.mp3': shared, '3.mp3': file('Three', { track: 4 }) });
+  show(LAPTOP, 'Cafe\u0301/10', { 'z.mp3': shared, '3.mp3': file('Three', { album: 'Sedge' }) });
   show(LAPTOP, 'Café/9', { 'a.mp3': shared });
   show(DESK, '', { 'top.mp3': file('Top', { album: '' }) });
   name(DESK, 'Unknown', { 'x.mp3': file('Unlisted') });
@@ -224,4 +224,34 @@ t.test('a search finds folders, and songs by the words that only their files hav
 
   mark('Kids', scarlet);
   t.strictSame([await songs('sound', { ids: [MUSIC] }), await folders('boot', { ids: [MUSIC] })], [[], []]);
+});
+
+t.test("a folder that holds a whole album or disc has the album's order, and others that of their names", async (t) => {
+  const { show, hold, lines } = house(t);
+  const on = (album: string, title: string, track: number, disc = 0) => file(title, { album, track, disc });
+  const voyage = ['Overture', 'Dawn', 'Storm', 'Finale'].map(
+    (title, i) => [title, on('Voyage', title, i + 1)] as const,
+  );
+  show(DESK, 'Voyage', Object.fromEntries(voyage.map(([title, song]) => [`Ada Reed - ${title}.flac`, song])));
+  show(DESK, 'One Day', {
+    '01 Wake.flac': on('One Day', 'Wake', 1, 1),
+    '02 Bread.flac': on('One Day', 'Bread', 2, 1),
+    '01 Dusk.flac': on('One Day', 'Dusk', 1, 2),
+    '02 Sleep.flac': on('One Day', 'Sleep', 2, 2),
+  });
+  show(DESK, 'CD 1', { 'b.flac': on('Double', 'First', 1, 1), 'a.flac': on('Double', 'Second', 2, 1) });
+  hold(DESK, on('Double', 'Third', 1, 2));
+  show(DESK, 'Part', { a: voyage[2]![1], b: voyage[0]![1] });
+  show(DESK, 'Mixed', { ...Object.fromEntries(voyage), Extra: on('Single', 'Extra', 1) });
+
+  t.strictSame((await lines()).slice(1), [
+    '/CD 1 2 First Second',
+    '/Mixed 5 Dawn Extra Finale Overture Storm',
+    '/One Day 4 Wake Bread Dusk Sleep',
+    '/Part 2 Storm Overture',
+    '/Voyage 4 Overture Dawn Storm Finale',
+  ]);
+
+  hold(LAPTOP, on('Voyage', 'Encore', 5));
+  t.equal((await lines()).at(-1), '/Voyage 4 Dawn Finale Overture Storm', 'the album has a song elsewhere now');
 });

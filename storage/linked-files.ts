@@ -7,14 +7,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { groupBy } from '../lib/collections/group-by.ts';
-import { contentId } from '../lib/ids.ts';
+import { contentId, type SongId } from '../lib/ids.ts';
 import { type Database, type Section, section, written } from './database.ts';
 import type { FileStore, SongFile } from './file-store.ts';
 import { FolderMap } from './scanner/folders/folder-map.ts';
 import type { OtherPath } from './scanner/folders/other-paths.ts';
 import { ifReadable } from './stores/file-rows.ts';
 
-type Files = Pick<FileStore, 'onChange' | 'revision' | 'songsIn'>;
+type Files = Pick<FileStore, 'onChange' | 'pathsOfSong' | 'revision' | 'songsIn'>;
 type ChangeListener = Parameters<Files['onChange']>[0];
 
 /** What a scan has found out about the other paths of folders. */
@@ -89,6 +89,15 @@ export class LinkedFiles implements Files {
     const paths = this.#paths.keys().sort();
     const digest = contentId<string>(JSON.stringify(paths.map((path) => [path, this.#paths.get(path)])));
     return (await this.#files.revision()) + (paths.length > 0 ? digest : '');
+  }
+
+  async pathsOfSong(song: SongId): Promise<string[]> {
+    await this.#load();
+    const isListed = (path: string): boolean => !this.#paths.get(dirname(path))?.ignored.includes(basename(path));
+    return (await this.#files.pathsOfSong(song)).flatMap((path) => [
+      path,
+      ...this.#otherPathsOf(path).filter(isListed),
+    ]);
   }
 
   /** Like `FileStore.songsIn`, with the folders that are stored under another path. */

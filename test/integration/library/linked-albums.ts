@@ -105,6 +105,6 @@ t.test('an album that is stored under a link keeps its records, and is listed un
   await rm(join(music, 'Best of/Favourite'));
   t.strictSame(...(await eventually(() => shownOn(desk), ['Christmas/Bells/Snow.wav'])));
   await settled(desk);
-  t.match(await desk.api.get('stars'), { stars: [{ song: { id } }] });
+  t.match(await desk.api.get('stars?profile=Anna'), { stars: [{ song: { id } }] });
   t.strictSame((await desk.api.get('trash')).songs, [], 'removing the link deletes nothing');
 });

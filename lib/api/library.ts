@@ -228,6 +228,14 @@ export const libraryRoutes = {
       isIdTaken: { ...flag, description: 'Whether the ID now belongs to an album that is not among these' },
     }),
   },
+  'POST /api/songs/outside-limit': {
+    summary: 'Check which songs are outside your limit, so that a phone keeps them although its lists have lost them',
+    audience: 'listener',
+    scope: 'limit',
+    uncounted: true,
+    body: input({ songs: songIds }),
+    response: array(text, { description: 'Empty without a limit. With one, it includes the songs that do not exist.' }),
+  },
   'GET /api/albums/:id/chapters': {
     summary: 'List the chapters in all files of a book or album',
     audience: 'listener',

@@ -6,6 +6,8 @@ import type { SongLookup } from '../library/song-lookup.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 
 export interface RequestScope extends Scope {
+  /** The person whose limit applies. */
+  readonly profile: Profile | undefined;
   readonly library: LibraryApi;
   readonly songs: SongLookup;
 }
@@ -21,7 +23,7 @@ export async function openScope(
   if (profile) await people.settled();
 
   const scope = scopeOf(people, profile, chosen);
-  return { ...scope, library: library.within(scope), songs: core.songs.within(scope) };
+  return { ...scope, profile, library: library.within(scope), songs: core.songs.within(scope) };
 }
 
 /** Returns a test of whether the song, album, artist or genre with an id may be named to the caller. */

@@ -12,7 +12,10 @@ import type { PlaylistContents, ShownItem } from '../user-data/playlists/content
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
+import { type LibraryScope, scopeKey } from './libraries.ts';
+import { songWithin } from './scope.ts';
 
+/** Within a limit, totals count only the songs that the person can play. */
 export interface Totals {
   /** The tracks in order, including those that are not in the library. */
   readonly songs: readonly SongId[];
@@ -24,6 +27,8 @@ export interface Totals {
   readonly adders: readonly Profile[];
   /** 0 without items. */
   readonly lastAddedAt: WallClock;
+  /** Set if the playlist has songs, but none within the limit. */
+  readonly isOutsideLimit?: boolean;
 }
 
 export interface PlaylistTotalsOptions {
@@ -61,6 +66,8 @@ export class PlaylistTotals {
   /** By the revision of a playlist, so an edit or a deletion also frees the entry. */
   readonly #kept = new WeakMap<object, Kept>();
   readonly #recordings = new WeakMap<readonly SongId[], ReadonlySet<SongId>>();
+  /** By the whole totals, and then by the limit. */
+  readonly #limited = new WeakMap<Totals, Map<string, { readonly version: number; readonly totals: Totals }>>();
   #counted = 0;
 
   constructor(options: PlaylistTotalsOptions) {
@@ -68,20 +75,21 @@ export class PlaylistTotals {
   }
 
   /** The totals of each playlist. An unchanged playlist gets the same object as before. */
-  of(playlists: readonly Playlist[]): Promise<ReadonlyMap<PlaylistId, Totals>> {
-    return this.#totalsOf(playlists, () => this.#options.people.playlists.contentsSoFar(playlists));
+  of(playlists: readonly Playlist[], limit?: LibraryScope): Promise<ReadonlyMap<PlaylistId, Totals>> {
+    return this.#totalsOf(playlists, limit, () => this.#options.people.playlists.contentsSoFar(playlists));
   }
 
   /** Unlike a list of playlists, this waits for the whole library. */
-  async ofOne(playlist: Playlist): Promise<Totals> {
+  async ofOne(playlist: Playlist, limit?: LibraryScope): Promise<Totals> {
     const { people, catalog } = this.#options;
     await catalog.settled();
-    const totals = await this.#totalsOf([playlist], () => people.playlists.contents([playlist]));
+    const totals = await this.#totalsOf([playlist], limit, () => people.playlists.contents([playlist]));
     return totals.get(playlist.id) as Totals;
   }
 
   async #totalsOf(
     playlists: readonly Playlist[],
+    limit: LibraryScope | undefined,
     read: () => Promise<PlaylistContents>,
   ): Promise<ReadonlyMap<PlaylistId, Totals>> {
     const { people, catalog, smartLists } = this.#options;
@@ -100,7 +108,8 @@ export class PlaylistTotals {
 
     const totals = new Map<PlaylistId, Totals>();
     for (const { id } of playlists) {
-      totals.set(id, this.#current(id, selected.get(id), { library, contents }));
+      const whole = this.#current(id, selected.get(id), { library, contents });
+      totals.set(id, limit ? this.#within(whole, limit, library) : whole);
       if (this.#counted < SONGS_PER_TURN) continue;
       this.#counted = 0;
       await setImmediate();
@@ -111,6 +120,25 @@ export class PlaylistTotals {
   /** The recordings of a playlist's songs, by the ids that stand for them. */
   recordingsOf({ songs }: Totals, { recordings }: Library): ReadonlySet<SongId> {
     return this.#recordings.getOrInsertComputed(songs, () => new Set(songs.map((song) => recordings.idOf(song))));
+  }
+
+  #within(whole: Totals, limit: LibraryScope, library: Library): Totals {
+    const byLimit = this.#limited.getOrInsertComputed(whole, () => new Map());
+    const kept = byLimit.get(scopeKey(limit));
+    if (kept?.version === library.version) return kept.totals;
+
+    const songs = whole.songs.flatMap((song) => songWithin(library, limit, song) ?? []);
+    const totals = {
+      ...whole,
+      songs,
+      missing: 0,
+      durationMs: songs.reduce((sum, song) => sum + (library.song(song)?.durationMs ?? 0), 0),
+      covers: coversOf(songs, library),
+      isOutsideLimit: songs.length === 0 && whole.songs.length > 0,
+    };
+    this.#counted += whole.songs.length;
+    byLimit.set(scopeKey(limit), { version: library.version, totals });
+    return totals;
   }
 
   #current(id: PlaylistId, selected: readonly SongId[] | undefined, sources: Sources): Totals {

@@ -10,12 +10,15 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Findable, findableWords, matching } from '../../storage/library/matching.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { ShownItem } from '../user-data/playlists/contents.ts';
 import { type CalledSong, calledSongOf } from '../user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
+import { type LibraryScope, scopeKey } from './libraries.ts';
 import { coversOf, type Totals } from './playlist-totals.ts';
+import { songWithin } from './scope.ts';
 
 export interface ViewQuery {
   readonly sort?: PlaylistSort | undefined;
@@ -24,6 +27,13 @@ export interface ViewQuery {
   readonly q?: string | undefined;
   /** Whether to leave out the songs that are not in the library. */
   readonly inLibrary?: boolean | undefined;
+}
+
+/** Who looks at the playlist. A song outside their limit is shown as a missing one without names, or is left out of a
+ *  smart playlist. */
+export interface Reader {
+  readonly limit?: LibraryScope | undefined;
+  readonly profile?: Profile | undefined;
 }
 
 interface Sources {
@@ -38,13 +48,18 @@ export interface PlaylistView {
   readonly indexes: readonly number[];
   /** Undefined for a smart playlist, which stores no items. */
   itemAt(index: number): ShownItem | undefined;
+  /** The names that an item was imported with, if the reader may know them. */
+  calledAt(index: number): CalledSong | undefined;
 }
 
 /** What a view is made of, whatever its query. */
 interface Contents {
   readonly items: readonly ShownItem[] | undefined;
   readonly totals: PlaylistView['totals'];
+  /** The indexes of the songs that are missing or outside the limit. */
   readonly absent: ReadonlySet<number>;
+  readonly isLimited: boolean;
+  readonly isOwn: boolean;
   readonly createdAt: WallClock;
   readonly orders: Map<string, Promise<Uint32Array>>;
   findable?: Promise<readonly (Findable & { readonly index: number })[]>;
@@ -54,7 +69,8 @@ interface Kept {
   readonly state: string;
   /** The songs that a smart playlist's rules had selected. */
   readonly selected: readonly SongId[] | undefined;
-  readonly contents: Promise<Contents>;
+  /** By the reader's limit. */
+  readonly contents: Map<string, Promise<Contents>>;
 }
 
 interface Row extends CalledSong {
@@ -73,33 +89,51 @@ const KEPT_MS: Millis = 5 * 60_000;
 const opened = new LRUCache<object, Kept>({ max: PLAYLISTS_KEPT, ttl: KEPT_MS, ttlAutopurge: true });
 
 function* readContents(
-  { createdAt }: Playlist,
+  { createdAt, profile: owner }: Playlist,
   { stored, selected }: { readonly stored: Iterable<ShownItem>; readonly selected: Kept['selected'] },
+  { limit, profile }: Reader,
   library: Library,
 ): Steps<Contents> {
   const items: ShownItem[] = [];
   yield* visiting(stored, ENTRIES_PER_STEP, (item) => items.push(item));
-  const songs = selected ?? items.map(({ track }) => track);
 
+  const songs: SongId[] = [];
+  const playable: SongId[] = [];
   const absent = new Set<number>();
   let durationMs = 0;
-  yield* visiting(songs.entries(), ENTRIES_PER_STEP, ([index, id]) => {
-    const song = library.song(id);
-    if (song) durationMs += song.durationMs;
-    else absent.add(index);
+  yield* visiting(selected ?? items.map(({ track }) => track), ENTRIES_PER_STEP, (id) => {
+    const allowed = songWithin(library, limit, id);
+    // A smart playlist has no indexes that an edit could refer to.
+    if (selected && !allowed) return;
+
+    const song = allowed && library.song(allowed);
+    if (song) playable.push(allowed);
+    else absent.add(songs.length);
+    durationMs += song?.durationMs ?? 0;
+    songs.push(allowed ?? id);
   });
 
   const adders = [...new Set(items.map(({ adder }) => adder))].filter((adder) => adder !== undefined);
-  const totals = { songs, missing: absent.size, durationMs, covers: coversOf(songs, library), adders };
-  return { items: selected ? undefined : items, totals, absent, createdAt, orders: new Map() };
+  const totals = { songs, missing: absent.size, durationMs, covers: coversOf(playable, library), adders };
+  const reader = { isLimited: limit !== undefined, isOwn: profile === owner };
+  return { items: selected ? undefined : items, totals, absent, ...reader, createdAt, orders: new Map() };
 }
 
-function rowAt(index: number, { items, totals, createdAt }: Contents, library: Library): Row {
+/** A person with a limit only gets the names in their own playlists, of songs that the house doesn't have. */
+function calledAt(index: number, { items, isLimited, isOwn }: Contents, library: Library): CalledSong | undefined {
+  const item = items?.[index];
+  const isKnowable = item && (!isLimited || (isOwn && !library.song(item.track)));
+  return isKnowable ? calledSongOf(item) : undefined;
+}
+
+function rowAt(index: number, contents: Contents, library: Library): Row {
+  const { items, totals, absent, isLimited, createdAt } = contents;
   const id = totals.songs[index] as SongId;
   const item = items?.[index];
-  const song = library.song(id);
+  const song = absent.has(index) ? undefined : library.song(id);
+  const lastKnown = song || isLimited ? undefined : library.recordings.missing(id);
   // The names from an imported file count while the library lacks the song.
-  const names = song?.tags ?? (item && calledSongOf(item)) ?? library.recordings.missing(id) ?? NAMELESS;
+  const names = song?.tags ?? calledAt(index, contents, library) ?? lastKnown ?? NAMELESS;
   return {
     addedAt: item?.addedAt ?? createdAt,
     title: names.title,
@@ -153,7 +187,12 @@ async function indexesIn(contents: Contents, query: ViewQuery, library: Library)
 }
 
 /** @throws PeerError if a smart playlist has rules of a newer version */
-export async function viewOf(playlist: Playlist, query: ViewQuery, sources: Sources): Promise<PlaylistView> {
+export async function viewOf(
+  playlist: Playlist,
+  query: ViewQuery,
+  sources: Sources,
+  reader: Reader = {},
+): Promise<PlaylistView> {
   const { people, catalog, smartLists } = sources;
   const { id, rules } = playlist;
   const library = await catalog.library();
@@ -164,17 +203,19 @@ export async function viewOf(playlist: Playlist, query: ViewQuery, sources: Sour
   const revision = people.playlists.revisionOf(id);
   const state = `${library.version} ${stored.lateVersion}`;
   let kept = opened.get(revision);
-  if (kept?.state !== state || kept.selected !== selected) {
-    const contents = inTurns(readContents(playlist, { stored: stored.items(id), selected }, library));
-    opened.set(revision, (kept = { state, selected, contents }));
-  }
+  if (kept?.state !== state || kept.selected !== selected)
+    opened.set(revision, (kept = { state, selected, contents: new Map() }));
 
-  const contents = await kept.contents;
+  const key = reader.limit ? `${scopeKey(reader.limit)} ${reader.profile === playlist.profile}` : '';
+  const contents = await kept.contents.getOrInsertComputed(key, () =>
+    inTurns(readContents(playlist, { stored: stored.items(id), selected }, reader, library)),
+  );
   // A person can be renamed without any change to the playlist.
   const nameOf = remembering(people.profiles.nameOf);
   return {
     totals: contents.totals,
     indexes: await indexesIn(contents, query, library),
+    calledAt: (index) => calledAt(index, contents, library),
     itemAt(index) {
       const item = contents.items?.[index];
       return item?.adder === undefined ? item : { ...item, addedBy: nameOf(item.adder) };

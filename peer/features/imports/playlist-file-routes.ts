@@ -3,6 +3,7 @@ import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import { fullPath } from '../../core/this-computer/folder-browser.ts';
+import { songWithin } from '../../library/scope.ts';
 import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
@@ -17,8 +18,11 @@ import { copyOf, isFollowable } from './following/file-ref.ts';
 export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typeof playlistFileRoutes> => ({
   'GET /api/playlists/files': ({ core }) => core.playlistFiles.offered(),
 
-  'POST /api/playlists/import': async ({ body, who, core }) => {
+  'POST /api/playlists/import': async ({ body, who, core, scope }) => {
     const { path: from, content, name } = body;
+    // The files in music folders may name any song.
+    if (scope.limit && (body.follow || content === undefined))
+      throw new PeerError('FORBIDDEN', 'with a limit to some libraries, you can only import a copy of your own file');
     if (body.follow) return follow(followedFiles, { who, path: from, content, name });
 
     const bytes = content === undefined ? await core.playlistFiles.read(from) : Buffer.from(content, 'base64');
@@ -26,7 +30,9 @@ export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typ
 
     const file = readPlaylistFile(bytes, from, await core.playlistFiles.namesBeside(from));
     const found = await core.playlistFiles.match(file.entries, folderOf(from));
-    const entries = file.entries.map((entry, i) => found[i] ?? calledBy(entry));
+    const library = await (await core.session()).catalog.soFar();
+    const allowed = found.map((song) => song && songWithin(library, scope.limit, song));
+    const entries = file.entries.map((entry, i) => allowed[i] ?? calledBy(entry));
     if (entries.length === 0)
       throw new PeerError('BAD_USAGE', `${file.name} contains no songs${file.streams > 0 ? ', only URLs' : ''}`);
 

@@ -3,18 +3,22 @@ import type { copyRoutes, PinnedCollectionJson } from '../../../lib/api/copies.t
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
-import type { Viewer } from '../../user-data/viewer.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
-import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import { limitTest } from '../request-scope.ts';
+import { readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
+import { playlistsWithin } from '../playlist-scope.ts';
 import type { Handlers } from '../route.ts';
+import { thingTest } from '../shared.ts';
 
 /** An owner doesn't see which private playlists others have pinned with the computer's own login. */
-function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): PinnedCollectionJson[] {
-  const playlists = new Set<string>(viewer.playlists().map(({ id }) => id));
-  return pins.filter(({ kind, id }) =>
-    kind === 'likes' ? viewer.seesListeningOf(id) : kind === 'album' || playlists.has(id),
-  );
+async function visibleTo(call: ScopedCaller, pins: readonly PinnedCollectionJson[]): Promise<PinnedCollectionJson[]> {
+  const viewer = await viewerOf(call);
+  const playlists = new Set<string>((await playlistsWithin(call, viewer.playlists())).map(({ id }) => id));
+  const isWithinLimit = await thingTest(call);
+  return pins.filter(({ kind, id }) => {
+    if (kind === 'likes') return viewer.seesListeningOf(id);
+    return kind === 'album' ? isWithinLimit({ what: kind, id }) : playlists.has(id);
+  });
 }
 
 export const copyHandlers: Handlers<typeof copyRoutes> = {
@@ -32,12 +36,15 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
     return { ...shown, vanishing: { ...narrow(safe.vanishing), ...(lost && { lost: narrow(lost) }) } };
   },
 
-  'GET /api/pins': async ({ core }) => (await core.session()).copiesApi.pins(),
+  'GET /api/pins': async (call) => {
+    const isWithinLimit = await thingTest(call);
+    const pins = await (await call.core.session()).copiesApi.pins();
+    return pins.filter(({ songId }) => isWithinLimit({ what: 'song', id: songId }));
+  },
 
   'POST /api/pins': async ({ body, core }) => (await core.session()).copiesApi.pin(body.song, body.pinned),
 
-  'GET /api/pins/collections': async (call) =>
-    visibleTo(await viewerOf(call), await (await call.core.session()).copies.offline.list()),
+  'GET /api/pins/collections': async (call) => visibleTo(call, await (await call.core.session()).copies.offline.list()),
 
   'POST /api/pins/collections': async (call) => {
     const { kind, pinned } = call.body;
@@ -47,7 +54,7 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
     const { offline } = (await call.core.session()).copies;
     await offline.set({ kind, id }, pinned);
     call.core.emit('cache');
-    return visibleTo(viewer, await offline.list());
+    return visibleTo(call, await offline.list());
   },
 
   'GET /api/storage': ({ core }) => core.storage.describe(),

@@ -11,8 +11,9 @@ import { albumsWithOnly, hiddenTracks } from '../../library/unwanted.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
+import { openPlaylist, playlistsWithin } from '../playlist-scope.ts';
 import type { Handlers } from '../route.ts';
-import { songData, thingsOf, withNames, written } from '../shared.ts';
+import { lastKnownTags, type ScopedCall, songData, thingsOf, thingTest, withNames, written } from '../shared.ts';
 import { answersToOwner } from './users.ts';
 
 /** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
@@ -42,11 +43,24 @@ async function currentName({ what, id, name }: Required<Thing>, core: Core): Pro
   return core.people(({ playlists }) => playlists.find(id as PlaylistId)?.shownName ?? '');
 }
 
+/** Leaves out the hidden things that are outside the limit. */
+async function withinLimit<T extends Thing>(call: ScopedCall, things: readonly T[]): Promise<readonly T[]> {
+  if (!call.scope.limit) return things;
+
+  const { playlists } = (await call.core.session()).people;
+  const playlistOf = ({ what, id }: Thing) => (what === 'playlist' ? playlists.find(id as PlaylistId) : undefined);
+  const hidden = things.flatMap((thing) => playlistOf(thing) ?? []);
+  const shown = new Set<string>((await playlistsWithin(call, hidden)).map(({ id }) => id));
+  const isWithinLimit = await thingTest(call);
+  return things.filter((thing) => (thing.what === 'playlist' ? shown.has(thing.id) : isWithinLimit(thing)));
+}
+
 /** @throws PeerError BAD_USAGE, NOT_FOUND */
-async function checkCanHide(sources: readonly Thing[], core: Core, who: Profile): Promise<void> {
+async function checkCanHide(sources: readonly Thing[], call: ScopedCall, who: Profile): Promise<void> {
+  const { core } = call;
   const viewer = await core.people((people) => Viewer.of(people, who));
   for (const { what, id } of sources) {
-    if (what === 'playlist' && viewer.playlist(id as PlaylistId).rules !== null)
+    if (what === 'playlist' && (await openPlaylist(call, viewer, id as PlaylistId)).rules !== null)
       throw new PeerError('BAD_USAGE', "a smart playlist can't be hidden; hide its genres or albums instead");
     if (what === 'computer' && !(await core.computers()).some((one) => one.id === id && !one.forgotten))
       throw new PeerError('NOT_FOUND', 'there is no such computer in this house; it may have been removed');
@@ -64,11 +78,11 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     const shown: HiddenJson['hidden'][number][] = [];
     const viewer = await viewerOf(call);
     const things = await songData(core, () => viewer.hiddenBy(who));
-    const { recordings } = (await core.session()).catalog;
-    for (const mark of things) {
+    const tagsOf = await lastKnownTags(call);
+    for (const mark of await withinLimit(call, things)) {
       const { what, id: thing, at } = mark;
-      const found = what === 'song' ? await core.songs.get(parseId<SongId>(thing)) : null;
-      const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
+      const found = what === 'song' ? await call.scope.songs.get(parseId<SongId>(thing)) : null;
+      const title = what === 'song' ? (found ?? tagsOf(thing as SongId))?.title : undefined;
       shown.push({ what, id: thing, name: title ?? (await currentName(mark, core)), hiddenAtMs: at, song: found });
     }
 
@@ -89,7 +103,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       throw new PeerError('BAD_USAGE', 'specify a song, artist, album, genre, computer or playlist');
 
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, [...things, ...sources])));
-    await checkCanHide(sources, core, who.profile);
+    await checkCanHide(sources, { core, scope }, who.profile);
     const named = await withNames(scope.library, things);
     return written(core.people(({ hidden }) => hidden.hide(who, [...named, ...sources])));
   },
@@ -116,14 +130,14 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       }),
     ),
 
-  'POST /api/explicit/check': async ({ body, who, core }) => {
+  'POST /api/explicit/check': async ({ body, who, core, scope }) => {
     if (!(await songData(core, ({ privacy }) => privacy.avoidsExplicit(who.profile)))) return [];
 
     const { recordings } = (await core.session()).catalog;
     const found = [];
     for (const id of new Set(body.songs)) {
       const allowed = allowedVersionOf(id, recordings);
-      if (allowed !== id) found.push({ id, clean: allowed ? await core.songs.get(allowed) : null });
+      if (allowed !== id) found.push({ id, clean: allowed ? await scope.songs.get(allowed) : null });
     }
     return found;
   },

@@ -2,6 +2,7 @@
 import type { libraryRoutes } from '../../../lib/api/library.ts';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { BooksPage, Page } from '../../library/browse.ts';
+import { songWithin } from '../../library/scope.ts';
 import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -116,7 +117,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   },
 
   'POST /api/albums/find': async ({ body, core, scope }) => {
-    // A phone deletes the songs that the answer lacks, so this waits for the whole library.
+    // A phone deletes the songs that the answer lacks, unless they are outside the limit, so this waits for them all.
     const library = await (await core.session()).catalog.library();
     const albums = albumsOfDownload(library, body.id, body.songs as SongId[]);
     const named = library.withCurrentId(body.id);
@@ -126,6 +127,18 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       .flatMap((album) => scope.library.pageOfAlbum(library, album) ?? [])
       .map(async ({ album, tracks }) => ({ album, tracks: await tracks.toArray() }));
     return { found: await Promise.all(pages), isIdTaken };
+  },
+
+  'POST /api/songs/outside-limit': async ({ body, core, scope: { limit } }) => {
+    if (!limit) return [];
+
+    const library = await (await core.session()).catalog.library();
+    const { recordings } = library;
+    return body.songs.filter((id) => {
+      // A phone may have a song in a former encoding, or a book as cue tracks.
+      const track = recordings.playlistTrackOf(recordings.chapterOf(id)?.file ?? id);
+      return songWithin(library, limit, track) !== track;
+    });
   },
 
   'GET /api/albums/:id/chapters': async ({ params, core, scope }) => {

@@ -6,6 +6,7 @@ import { typedName } from '../../../lib/typed-names.ts';
 import { startedBy } from '../../playback/recent-sources.ts';
 import { type Placed, UNPLACED } from '../../user-data/playlists/placements.ts';
 import { viewerOf } from '../auth/viewers.ts';
+import { openPlaylist, playlistsWithin } from '../playlist-scope.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -18,6 +19,7 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
     const viewer = await viewerOf(call);
     if (!viewer.isUnrestricted && viewer.profile !== profile)
       throw new PeerError('FORBIDDEN', 'you can only see your own pins and folders');
+    const playlists = await playlistsWithin(call, viewer.playlists());
     return call.core.people((people) => {
       const placed = people.placements.of(profile, people.playlists);
       const played = new Map(
@@ -25,7 +27,7 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
           .toReversed()
           .map(({ id, atMs }) => [id, atMs]),
       );
-      const visible: Placed[] = [OTHERS_PLAYLISTS, ...viewer.playlists().map(({ id }) => id)];
+      const visible: Placed[] = [OTHERS_PLAYLISTS, ...playlists.map(({ id }) => id)];
       return visible
         .filter((id) => placed.has(id) || played.has(id))
         .map((playlist) => {
@@ -38,9 +40,10 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
   'POST /api/playlists/placements': async (call) => {
     const { profile: _, playlists: named, folder, ...flags } = call.body;
     const viewer = await viewerOf(call);
-    // `viewer.playlist` throws for a playlist that the caller may not see.
-    const currentId = (id: Placed): Placed => (id === OTHERS_PLAYLISTS ? id : viewer.playlist(id).id);
-    const ids = [...new Set((named as readonly Placed[]).map(currentId))];
+    // `openPlaylist` throws for a playlist that the caller may not see.
+    const currentId = async (id: Placed): Promise<Placed> =>
+      id === OTHERS_PLAYLISTS ? id : (await openPlaylist(call, viewer, id)).id;
+    const ids = [...new Set(await Array.fromAsync(named as readonly Placed[], currentId))];
     const edit = { ...flags, ...(folder !== undefined && { folder: folderNamed(folder) }) };
     const edits = ids.map((playlist) => ({ ...edit, playlist }));
     return written(call.core.people(({ placements, playlists }) => placements.change(call.who, edits, playlists)));

@@ -28,7 +28,7 @@ async function groupsOf(call: ScopedCaller, words: string): Promise<Omit<Output<
     years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
     library.artists(words, { respell: true, songCovers: true, ...GROUP }),
     library.genres(words, GROUP),
-    playlistsNamed({ core: call.core, viewer }, words, GROUP.limit),
+    playlistsNamed({ core: call.core, scope: call.scope, viewer }, words, GROUP.limit),
   ]);
 
   // The first books of a series may come last by name. A book with exactly this name stays in the results.

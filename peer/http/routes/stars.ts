@@ -5,7 +5,7 @@ import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from '../shared.ts';
+import { pageOf, songData, thingsOf, thingTest, withNames, withSongsOrTags, written } from '../shared.ts';
 import { checkNetworkTag } from '../network-tags.ts';
 
 const toJson = ({ id: thing, name, at }: NamedStar) => ({ id: thing, name, starredAtMs: at });
@@ -24,11 +24,12 @@ export const starHandlers: Handlers<typeof starRoutes> = {
       const otherIds = allIdsOf(songId, recordings).filter((id) => id !== songId);
       return { songId, starredAtMs: at, ...(otherIds.length > 0 && { otherIds }) };
     });
+    const isWithinLimit = await thingTest(call);
     return {
       total: all.length,
       stars: await withSongsOrTags(call, page),
-      albums: albums.map(toJson),
-      artists: artists.map(toJson),
+      albums: albums.filter(({ id }) => isWithinLimit({ what: 'album', id })).map(toJson),
+      artists: artists.filter(({ id }) => isWithinLimit({ what: 'artist', id })).map(toJson),
     };
   },
 
@@ -50,6 +51,7 @@ export const starHandlers: Handlers<typeof starRoutes> = {
     if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, an album or an artist');
     await checkNetworkTag(core, body.networkTag);
     if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things, body.at)));
+    // A phone may report a like from before its person was limited, so the whole library is searched.
     const named = await withNames((await core.session()).library, things);
     return written(core.people(({ stars }) => stars.star(who, named, body.at)));
   },

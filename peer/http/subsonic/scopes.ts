@@ -19,6 +19,7 @@ const CALLS: Readonly<Record<ScopeKind, readonly string[]>> = {
   ],
   limit: [
     'createPlaylist',
+    'deletePlaylist',
     'download',
     'findSonicPath',
     'getAlbum',
@@ -60,7 +61,6 @@ const CALLS: Readonly<Record<ScopeKind, readonly string[]>> = {
   none: [
     'createInternetRadioStation',
     'deleteInternetRadioStation',
-    'deletePlaylist',
     'getInternetRadioStations',
     'getLicense',
     'getOpenSubsonicExtensions',

@@ -191,6 +191,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/search': ['guest', { query: { q: 'surprise', groups: true } }],
   'GET /api/albums': ['guest'],
   'GET /api/albums/:id': ['guest', { params: { id: albumId } }],
+  'POST /api/songs/outside-limit': ['guest', { body: { songs: [song] } }],
   'POST /api/albums/find': ['guest', { body: { id: albumId, songs: [song] } }],
   'GET /api/albums/:id/chapters': ['guest', { params: { id: albumId } }],
   'GET /api/artists': ['guest'],

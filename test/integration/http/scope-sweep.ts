@@ -19,8 +19,8 @@ import { PASSWORD } from '../../fixtures/private-house.ts';
 const UNLIMITED: Readonly<Record<string, readonly string[]>> = {
   "a person's backup has all their data": ['GET /api/backup/profile'],
   'reports of listening are accepted for any song, and answer with no names': [
-    ...['POST /api/plays', 'POST /api/skips', 'POST /api/playing', 'POST /api/bookmarks'],
-    ...['scrobble', 'reportPlayback', 'createBookmark', 'deleteBookmark'],
+    ...['POST /api/plays', 'POST /api/skips', 'POST /api/playing', 'POST /api/bookmarks', 'POST /api/stars'],
+    ...['scrobble', 'reportPlayback', 'createBookmark', 'deleteBookmark', 'star', 'unstar'],
   ],
 };
 

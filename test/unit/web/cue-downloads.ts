@@ -33,6 +33,7 @@ t.test('downloaded tracks stay until their file has arrived', async (t) => {
   const web = await openPage(t, ({ path }) => {
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/hidden') return Response.json({ hidden: [], songs: [] });
+    if (path === '/api/songs/outside-limit') return Response.json([]);
     if (path === '/api/albums/find')
       return Response.json({ found: [{ album: { id: 'gale', name: 'Gale' }, tracks: [BOOK] }] });
     if (path !== '/api/songs/book/audio') return errorResponse(404, 'NOT_FOUND');

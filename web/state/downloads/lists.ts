@@ -13,11 +13,13 @@ import type { Download } from '../../storage/downloads.ts';
 import { isAmong, recordingOf } from '../library/marks.ts';
 import { setAside } from './moved-lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
+import { type SongRow, withWithheld } from './withheld.ts';
 
 interface Row {
   /** Null while the library lacks the song. */
   readonly song: SongJson | null;
   readonly songId?: string;
+  readonly otherIds?: readonly string[];
   readonly item?: NonNullable<Download['items']>[number];
 }
 
@@ -77,6 +79,16 @@ function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly 
   return songs.flatMap((song, i) => (isAmong(song, ids) && !isAmong(song, back) ? { song, item: items?.[i] } : []));
 }
 
+/** A hand-made playlist and Liked Songs still name the songs outside a limit, so whatever they don't name was removed.
+ *  Liked Songs doesn't name the clean versions that replace explicit songs. */
+function membershipTest({ href }: Download, { about }: Page, listed: readonly Row[], hidden: HiddenJson) {
+  const ids = new Set(listed.flatMap(({ item, songId = '', otherIds = [] }) => item?.id ?? [songId, ...otherIds]));
+  return ({ song, item }: SongRow): boolean => {
+    if (about.playlist && !about.playlist.rules) return !item || ids.has(item.id);
+    return href !== '/liked' || Boolean(hidden.explicitOff) || isAmong(song, ids);
+  };
+}
+
 /** Fetches the list as it is now, without the songs that the listener has hidden or turned off. A stored song that has
  *  left the library stays while the list names it, because this may be its last copy. */
 export async function currentList(download: Download, hidden: HiddenJson, firstPage?: Page): Promise<Download> {
@@ -92,9 +104,11 @@ export async function currentList(download: Download, hidden: HiddenJson, firstP
 
   const listed = pages.flatMap((page) => page.rows);
   const awaited = awaitedRows(download, listed);
-  const rows = [...listed, ...awaited]
+  const known = [...listed, ...awaited]
     .map(({ song, songId, item }) => ({ song: song ?? stored.get(songId), item }))
-    .flatMap(({ song, item }) => (song && !isAmong(song, hiddenIds) ? { song, item } : []));
+    .flatMap(({ song, item }) => (song ? { song, item } : []));
+  const all = await withWithheld(known, download, membershipTest(download, first, listed, hidden));
+  const rows = all.filter(({ song }) => !isAmong(song, hiddenIds));
 
   const songs = rows.map(({ song }) => song);
   const allowed = hidden.explicitOff

@@ -5,12 +5,8 @@ import { LazyList } from '../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
-import { albumOrOthers } from '../../storage/library/other-songs.ts';
 import type { Core } from '../core/core.ts';
 import type { LibraryApi, Page } from '../library/browse.ts';
-import { genresWithin } from '../library/genres.ts';
-import { within } from '../library/libraries.ts';
-import { songWithin } from '../library/scope.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Thing } from '../user-data/mark-records.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -60,23 +56,6 @@ export async function withNames<T extends Thing>(library: LibraryApi, things: re
       throw new PeerError('NOT_FOUND', `no songs found for ${thing.what} ${thing.id}`);
     }),
   );
-}
-
-/** Returns a test for whether a person may know the stored name of something that they have liked or hidden. */
-export async function thingTest({ core, scope: { limit } }: ScopedCall): Promise<(thing: Thing) => boolean> {
-  if (!limit) return () => true;
-
-  const library = await (await core.session()).catalog.library();
-  const covers = within(library, limit);
-  return ({ what, id }) => {
-    if (what === 'song') return songWithin(library, limit, id as SongId) !== undefined;
-    if (what === 'genre') return genresWithin(library, limit).all.some((genre) => genre === library.genre(id));
-    if (what !== 'album' && what !== 'artist') return true;
-
-    const album = what === 'album' && albumOrOthers(library, id);
-    const artist = what === 'artist' && library.artist(id);
-    return album ? covers.album(album) : Boolean(artist && covers.artist(artist));
-  };
 }
 
 export const pageOf = <T>(

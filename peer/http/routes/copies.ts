@@ -4,20 +4,19 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
-import { limitTest } from '../request-scope.ts';
 import { readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import { playlistsWithin } from '../playlist-scope.ts';
+import { limitTest } from '../request-scope.ts';
 import type { Handlers } from '../route.ts';
-import { thingTest } from '../shared.ts';
 
 /** An owner doesn't see which private playlists others have pinned with the computer's own login. */
 async function visibleTo(call: ScopedCaller, pins: readonly PinnedCollectionJson[]): Promise<PinnedCollectionJson[]> {
   const viewer = await viewerOf(call);
   const playlists = new Set<string>((await playlistsWithin(call, viewer.playlists())).map(({ id }) => id));
-  const isWithinLimit = await thingTest(call);
+  const isWithinLimit = await limitTest(call.core, call.scope);
   return pins.filter(({ kind, id }) => {
     if (kind === 'likes') return viewer.seesListeningOf(id);
-    return kind === 'album' ? isWithinLimit({ what: kind, id }) : playlists.has(id);
+    return kind === 'album' ? isWithinLimit(id) : playlists.has(id);
   });
 }
 
@@ -37,9 +36,9 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
   },
 
   'GET /api/pins': async (call) => {
-    const isWithinLimit = await thingTest(call);
+    const isWithinLimit = await limitTest(call.core, call.scope);
     const pins = await (await call.core.session()).copiesApi.pins();
-    return pins.filter(({ songId }) => isWithinLimit({ what: 'song', id: songId }));
+    return pins.filter(({ songId }) => isWithinLimit(songId));
   },
 
   'POST /api/pins': async ({ body, core }) => (await core.session()).copiesApi.pin(body.song, body.pinned),

@@ -12,8 +12,9 @@ import type { People } from '../../user-data/user-data.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import { openPlaylist, playlistsWithin } from '../playlist-scope.ts';
+import { limitTest } from '../request-scope.ts';
 import type { Handlers } from '../route.ts';
-import { lastKnownTags, type ScopedCall, songData, thingsOf, thingTest, withNames, written } from '../shared.ts';
+import { lastKnownTags, type ScopedCall, songData, thingsOf, withNames, written } from '../shared.ts';
 import { answersToOwner } from './users.ts';
 
 /** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
@@ -51,8 +52,10 @@ async function withinLimit<T extends Thing>(call: ScopedCall, things: readonly T
   const playlistOf = ({ what, id }: Thing) => (what === 'playlist' ? playlists.find(id as PlaylistId) : undefined);
   const hidden = things.flatMap((thing) => playlistOf(thing) ?? []);
   const shown = new Set<string>((await playlistsWithin(call, hidden)).map(({ id }) => id));
-  const isWithinLimit = await thingTest(call);
-  return things.filter((thing) => (thing.what === 'playlist' ? shown.has(thing.id) : isWithinLimit(thing)));
+  const isWithinLimit = await limitTest(call.core, call.scope);
+  return things.filter(({ what, id }) =>
+    what === 'playlist' ? shown.has(id) : what === 'computer' || isWithinLimit(id),
+  );
 }
 
 /** @throws PeerError BAD_USAGE, NOT_FOUND */

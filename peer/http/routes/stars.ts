@@ -4,8 +4,9 @@ import { PeerError } from '../../../lib/errors.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
+import { limitTest } from '../request-scope.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, thingsOf, thingTest, withNames, withSongsOrTags, written } from '../shared.ts';
+import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from '../shared.ts';
 import { checkNetworkTag } from '../network-tags.ts';
 
 const toJson = ({ id: thing, name, at }: NamedStar) => ({ id: thing, name, starredAtMs: at });
@@ -24,12 +25,12 @@ export const starHandlers: Handlers<typeof starRoutes> = {
       const otherIds = allIdsOf(songId, recordings).filter((id) => id !== songId);
       return { songId, starredAtMs: at, ...(otherIds.length > 0 && { otherIds }) };
     });
-    const isWithinLimit = await thingTest(call);
+    const isWithinLimit = await limitTest(core, call.scope);
     return {
       total: all.length,
       stars: await withSongsOrTags(call, page),
-      albums: albums.filter(({ id }) => isWithinLimit({ what: 'album', id })).map(toJson),
-      artists: artists.filter(({ id }) => isWithinLimit({ what: 'artist', id })).map(toJson),
+      albums: albums.filter(({ id }) => isWithinLimit(id)).map(toJson),
+      artists: artists.filter(({ id }) => isWithinLimit(id)).map(toJson),
     };
   },
 

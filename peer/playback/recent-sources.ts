@@ -44,6 +44,7 @@ interface Lookup {
   readonly library: Library;
   readonly viewer: Viewer;
   readonly coverOf: (playlist: Playlist) => Promise<string | null>;
+  readonly isOutsideLimit: (playlist: Playlist) => Promise<boolean>;
   /** The person's mixes of today that the viewer may see. */
   readonly mixes: () => Promise<MixesJson['mixes']>;
 }
@@ -57,6 +58,7 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
     case 'playlists': {
       const playlist = people.playlists.find(id as PlaylistId);
       if (!playlist || !viewer.seesPlaylist(playlist)) return undefined;
+      if (await lookup.isOutsideLimit(playlist)) return undefined;
       return { kind: 'playlist', href, name: playlist.shownName, cover: await lookup.coverOf(playlist) };
     }
     case 'albums': {

@@ -57,7 +57,8 @@ appTest('a phone loses no download to a limit, nor when its library ends', async
   // Lists are refreshed in the order of their names, and the first refresh may have begun before the change.
   let renames = 0;
   async function synced(): Promise<Stored> {
-    for (const name of [`Zz ${++renames}`, `Zz ${++renames}`]) {
+    renames += 1;
+    for (const name of [`Zz ${renames}`, `Zz ${renames} again`]) {
       await ben.caller.ask('POST /api/playlists/:id/rename', { params: { id: last }, body: { name } });
       const hasName = async () => (await stored()).lists.some((list) => list.name === name);
       t.equal(...(await eventually(hasName, true)));

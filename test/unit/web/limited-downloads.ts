@@ -13,6 +13,7 @@ const ANSWERS: Record<string, (ids: string[]) => object> = {
   '/api/albums/find': (ids) => ({ found: [{ album: { id: 'one' }, tracks: ids.map(song) }] }),
   '/api/playlists/one': (ids) => ({ id: 'one', items: ids.map(item) }),
   '/api/playlists/smart': (ids) => ({ id: 'smart', rules: {}, items: ids.map(item) }),
+  '/api/playlists/kids': (ids) => ({ id: 'kids', rules: { all: [{ field: 'library' }] }, items: ids.map(item) }),
   '/api/mixes/one': (ids) => ({ suggestions: ids.map(item) }),
   '/api/stars': (ids) => ({ stars: ids.map(item) }),
   '/api/tree/songs': (ids) => ({ total: ids.length, songs: ids.map(song) }),
@@ -44,4 +45,8 @@ for (const href of ['/playlists/one', '/liked'])
 
 t.test('a song is not replaced by the same recording on an album within the limit', async (t) => {
   t.equal(await refreshed(t, '/playlists/smart', 'bAc', 'bac'), 'bAc');
+});
+
+t.test('a smart playlist keeps its songs when the library in its rules has ended', async (t) => {
+  t.equal(await refreshed(t, '/playlists/kids', 'ab', ''), 'ab');
 });

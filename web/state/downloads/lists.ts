@@ -133,6 +133,10 @@ export async function currentLists(download: Download, hidden: HiddenJson): Prom
   if (download.href.startsWith('/albums/')) return currentAlbums(download, hidden);
 
   const first = await pageOf(download, 0);
+  // A smart playlist is emptied when the library in its rules ends, and then keeps its songs like a deleted one.
+  const usesLibrary = JSON.stringify(first.about.playlist?.rules)?.includes('"field":"library"');
+  if (usesLibrary && first.rows.length === 0 && download.songs.length > 0) return [{ ...download, isGone: true }];
+
   // A playlist that was restored from the trash has a new address.
   const href = first.about.playlist ? `/playlists/${first.about.playlist.id}` : download.href;
   return [await currentList({ ...download, href }, hidden, first)];

@@ -212,7 +212,7 @@ export const playlistFileRoutes = {
   'POST /api/playlists/import': {
     summary: 'Create a playlist from an M3U, PLS, XSPF or WPL file, or a smart playlist from an NSP file',
     audience: 'member',
-    scope: 'none',
+    scope: 'limit',
     body: input(
       {
         profile,

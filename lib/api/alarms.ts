@@ -83,14 +83,14 @@ export const alarmRoutes = {
   'POST /api/alarms/remove': {
     summary: 'Remove one of your alarms',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     body: input({ profile, id }),
     response: WrittenSchema,
   },
   'GET /api/alarms/ringing': {
     summary: "List everyone's ringing and snoozed alarms",
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     query: input({ profile }),
     response: array(RingSchema),
   },

@@ -47,7 +47,7 @@ export const eventRoutes = {
       'Subscribe to changes (Server-Sent Events). Each event names the kind of data that changed. ' +
       'A `userData` event may list `changes`, each with a `kind` and, where known, a `profile` or `playlist`.',
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     type: 'text/event-stream',
     noHead: true,
     query: EventsQuerySchema,

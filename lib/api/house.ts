@@ -72,7 +72,7 @@ export const houseRoutes = {
   'GET /api/house': {
     summary: 'Show who is listening on each computer, and which computers are sending music to which',
     audience: 'listener',
-    scope: 'none',
+    scope: 'limit',
     query: input({}, { wake: { ...flag, description: 'Keep the house at its active pace for the next minute' } }),
     response: HouseSchema,
   },

@@ -383,7 +383,7 @@ export const playbackRoutes = {
   'GET /api/autoplay': {
     summary: "Show whether a profile's queues continue with similar songs when they end",
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     query: input({ profile }),
     response: object(
       { isOn: flag },
@@ -393,27 +393,27 @@ export const playbackRoutes = {
   'POST /api/autoplay': {
     summary: 'Turn autoplay on or off for a profile',
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     body: input({ profile, isOn: flag }),
     response: WrittenSchema,
   },
   'GET /api/devices': {
     summary: 'List online devices: open web players, computers acting as speakers, and network speakers',
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     response: DevicesSchema,
   },
   'GET /api/devices/:id': {
     summary: 'Show the name and volume of a device, online or offline',
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     params: DeviceParamsSchema,
     response: KnownDeviceSchema,
   },
   'GET /api/devices/:id/sound': {
     summary: "Ask a speaker whether it is playing. The answer is 'unknown' for devices that can't be asked.",
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     params: DeviceParamsSchema,
     response: object({ sound: oneOf(['audible', 'muted', 'silent', 'unknown']) }),
   },
@@ -421,7 +421,7 @@ export const playbackRoutes = {
     summary:
       "Report a device's offset from the expected playback position. Only for devices connected to this computer.",
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     params: DeviceParamsSchema,
     body: input({}, { offMs: number({ description: 'Omitted by a device that is playing on its own' }) }),
     response: OkSchema,
@@ -430,7 +430,7 @@ export const playbackRoutes = {
   'POST /api/devices/:id': {
     summary: 'Rename or hide a device, or set its volume. Omitted fields are unchanged.',
     audience: 'member',
-    scope: 'limit',
+    scope: 'none',
     params: DeviceParamsSchema,
     body: input(
       {},

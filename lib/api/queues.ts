@@ -28,7 +28,7 @@ export const queueRoutes = {
   'POST /api/playback-sessions': {
     summary: "Save a device's queue and playback position",
     audience: 'listener',
-    scope: 'limit',
+    scope: 'none',
     body: PlaybackSessionBodySchema,
     bodyBytesMax: QUEUE_BODY_BYTES_MAX,
     response: WrittenSchema,

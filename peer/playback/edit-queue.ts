@@ -3,7 +3,7 @@ import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { QUEUE_SONGS_MAX, QUEUE_SOURCE_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
-import type { EntryList } from '../../lib/music/queue-edits.ts';
+import { type EntryList, type Listed, newEntryId } from '../../lib/music/queue-edits.ts';
 import { areOneBook } from '../../lib/playback/resumable.ts';
 import { updatedList } from '../../lib/playback/update-list.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -67,14 +67,25 @@ interface EditContext {
   readonly rules?: QueueRules;
   /** Without them, no song counts as part of a book. */
   readonly places?: QueuePlaces;
+  /** Whether the update's songs come from someone else than the queue's owner. */
+  readonly isSent?: boolean | undefined;
+}
+
+/** Returns a function that makes the entry for a song. A song that was sent stays so when it gets a new entry. */
+function entryMaker(before: List, { rules, isSent }: EditContext): (song: SongId, listed: Listed) => QueueEntry {
+  let sent: ReadonlySet<SongId> | undefined;
+  const wasSent = (song: SongId): boolean =>
+    (sent ??= new Set(before.entries.flatMap((entry) => (entry.isSent ? entry.song : [])))).has(song);
+
+  return (song, listed) =>
+    rules?.isOutsideLimit({ song }) && (isSent || wasSent(song))
+      ? { ...listed, song, isSent: true }
+      : { ...listed, song };
 }
 
 /** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
-export function editedContents(
-  before: Contents,
-  update: QueueUpdate,
-  { now, first, rules, places }: EditContext,
-): Contents {
+export function editedContents(before: Contents, update: QueueUpdate, context: EditContext): Contents {
+  const { now, first, rules, places, isSent } = context;
   const { songs, remove, radio } = update;
 
   let source = songs || update.clear ? NO_SOURCE : before.source;
@@ -84,11 +95,14 @@ export function editedContents(
 
   const { isShuffled } = source;
   const shuffle = isEndless(source) ? isShuffled : (update.shuffle ?? isShuffled);
+  const entryOf = entryMaker(before, context);
+  // An unchanged list would keep its entries, which the owner's limit may be skipping.
+  const needsNewEntries = isSent && songs && before.entries.some((entry) => rules?.isOutsideLimit(entry));
   const list = updatedList<QueueEntry>(
     update.insert?.place === 'end' ? withoutAutoplayed(before) : before,
-    { ...update, shuffle },
+    { ...(needsNewEntries && { firstEntry: newEntryId() }), ...update, shuffle },
     {
-      entryOf: (song, listed) => ({ ...listed, song: song as SongId }),
+      entryOf: (song, listed) => entryOf(song as SongId, listed),
       songOf: ({ song }) => song,
       areOneBook: (a, b) => areOneBook(places?.recordingOf(a.song), places?.recordingOf(b.song)),
       isShuffled,

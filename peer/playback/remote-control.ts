@@ -64,8 +64,13 @@ export interface Owner {
 }
 
 /** An update that this computer has made from a request may say why it changes the entry. A `press` stands for a whole
- *  update, which is worked out in the queue's turn. */
-export type ResolvedUpdate = QueueUpdate & { readonly cause?: Cause; readonly press?: Press };
+ *  update, which is worked out in the queue's turn. With `isSent`, its songs come from someone else than the queue's
+ *  owner, and play regardless of the owner's limit. */
+export type ResolvedUpdate = QueueUpdate & {
+  readonly cause?: Cause;
+  readonly press?: Press;
+  readonly isSent?: boolean;
+};
 
 const currentOf = ({ entries, index }: Contents): number | undefined => entries[index]?.id;
 
@@ -144,7 +149,7 @@ function updated(
   const { lamport, now, lengthOf, first, places, rules } = moment;
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
-  const edited = editedContents(before, update, { now: Math.round(now), first, rules, places });
+  const edited = editedContents(before, update, { now: Math.round(now), first, rules, places, isSent: update.isSent });
   const asked = { positionMs: update.positionMs, isPick: isPick(update) };
   const { list: contents, positionMs: askedMs } = places.inListedFiles(who.profile, edited, asked);
 

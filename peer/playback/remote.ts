@@ -72,7 +72,7 @@ export interface HouseQueue extends QueueOwner {
   readonly next: number | undefined;
   /** The rules by which it skips songs. */
   readonly rules: QueueRules;
-  /** The current song; undefined for a station. */
+  /** The current song; undefined for a station, and outside the owner's limit. */
   readonly recording: Recording | undefined;
   /** Whether the current song is a long recording or a book. */
   readonly isResumable: boolean;
@@ -126,19 +126,24 @@ export class Remote {
       const followed = queuesByDevice(all);
       const devices = new Map<Queue, DeviceId[]>();
       for (const [device, { queue }] of followed) devices.set(queue, [...(devices.get(queue) ?? []), device]);
-      const shown = all.map(({ profile, device, queue }) => ({
-        profile,
-        device,
-        queue,
-        person: profiles.nameOf(profile),
-        place: positionAt(queue, now, lengthOf),
-        now,
-        next: indexToPreload(queue, skipRulesOf(profile, people, library)),
-        rules: skipRulesOf(profile, people, library),
-        recording: places.recordingOf(queue.songs[queue.index]),
-        isResumable: hasPlace(places.recordingOf(queue.songs[queue.index])),
-        devices: inOrder(devices.get(queue) ?? [], queue),
-      }));
+      const shown = all.map(({ profile, device, queue }) => {
+        const rules = skipRulesOf(profile, people, library);
+        const current = queue.entries[queue.index];
+        const recording = current && !rules.isOutsideLimit(current) ? places.recordingOf(current.song) : undefined;
+        return {
+          profile,
+          device,
+          queue,
+          person: profiles.nameOf(profile),
+          place: positionAt(queue, now, lengthOf),
+          now,
+          next: indexToPreload(queue, rules),
+          rules,
+          recording,
+          isResumable: hasPlace(recording),
+          devices: inOrder(devices.get(queue) ?? [], queue),
+        };
+      });
       return shown.sort((a, b) => b.queue.at - a.queue.at);
     });
   }

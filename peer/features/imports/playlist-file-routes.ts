@@ -61,8 +61,11 @@ export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typ
     return { id, name: wanted.name, songs: folder.songs.length, missing: [], streams: 0, acknowledged };
   },
 
-  'POST /api/songs/paths': async ({ body, core }) => {
+  'POST /api/songs/paths': async ({ body, core, scope }) => {
     const paths: Record<string, string> = {};
+    // A song's file may be in a folder outside the limit. Without a path, a player streams the song.
+    if (scope.limit) return { paths };
+
     for (const song of body.songs) {
       const found = await core.playlistFiles.pathOf(song);
       if (found !== undefined) paths[song] = found;

@@ -16,11 +16,16 @@ export async function devicesOf(core: Core, profile: Profile | undefined): Promi
   );
 }
 
-/** Whether a device is a speaker, online or not, or is in use by another account. */
-export async function isSomeoneElses(core: Core, device: DeviceId, profile: Profile | undefined): Promise<boolean> {
+/** Whether a device is a computer's speaker or a network speaker, online or not. */
+export async function isSpeaker(core: Core, device: DeviceId): Promise<boolean> {
   if (isNetworkSpeakerId(device)) return true;
   const { replica } = await core.session();
-  if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
+  return [core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device);
+}
+
+/** Whether a device is a speaker, or is in use by another account. */
+export async function isSomeoneElses(core: Core, device: DeviceId, profile: Profile | undefined): Promise<boolean> {
+  if (await isSpeaker(core, device)) return true;
   const online = (await core.remote.allDevices()).find(({ id }) => id === device);
   if (online === undefined) return false;
   // A device that names no person counts as someone else's too.

@@ -3,14 +3,18 @@ import type { artworkRoutes, LyricsJson } from '../../../lib/api/artwork.ts';
 import type { SongParamsSchema } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { pictureTypeOf } from '../../../lib/pictures/picture-type.ts';
+import { within } from '../../library/libraries.ts';
 import type { LyricsRequest } from '../../lookup/lyrics-lookup.ts';
 import { goneSignal } from '../audio.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 import { written } from '../shared.ts';
 
 /** A cover's id is the hash of its content, so nothing else is ever at its address. */
 const FOR_EVER = 'private, max-age=31536000, immutable';
+
+const NO_SUCH_COVER = 'no online computer has this cover';
 
 /** @param options.size longest side in pixels; by default, the original size @throws PeerError NOT_FOUND */
 export async function coverOf(
@@ -26,29 +30,35 @@ export async function coverOf(
   const type = picture === null ? undefined : pictureTypeOf(picture);
   if (picture !== null && type !== undefined) return { picture, type };
   const advice = !lookup.isOn && shownCovers.sourceOf(id) ? '; turn lookups on to fetch it again' : '';
-  throw new PeerError('NOT_FOUND', `no online computer has this cover${advice}`);
+  throw new PeerError('NOT_FOUND', NO_SUCH_COVER + advice);
 }
 
 async function lyricsOf(
-  call: RouteCall<{ readonly params: typeof SongParamsSchema }>,
+  call: RouteCall<{ readonly params: typeof SongParamsSchema; readonly scope: 'limit' }>,
   from: LyricsRequest['from'],
 ): Promise<LyricsJson> {
   const { privateListener } = await viewerOf(call);
   const session = await call.core.session();
-  const lyrics = await session.lyrics.get(call.params.id, { from, privateListener }, goneSignal(call.reply));
-  if (lyrics === null) throw new PeerError('NOT_FOUND', 'there are no lyrics for this song');
+  const id = await playbackAccessOf(call).findId(call.params.id);
+  const lyrics = id && (await session.lyrics.get(id, { from, privateListener }, goneSignal(call.reply)));
+  if (!lyrics) throw new PeerError('NOT_FOUND', 'there are no lyrics for this song');
   return lyrics;
 }
 
 export const artworkHandlers: Handlers<typeof artworkRoutes> = {
-  'GET /api/covers/:id': async ({ params: { id }, query: { size }, core, reply }) => {
-    const { picture, type } = await coverOf({ core, reply }, id, { size });
+  'GET /api/covers/:id': async (call) => {
+    const { params, query, reply } = call;
+    if (!(await playbackAccessOf(call).seesCover(params.id))) throw new PeerError('NOT_FOUND', NO_SUCH_COVER);
+
+    const { picture, type } = await coverOf(call, params.id, { size: query.size });
     return reply.headers({ 'cache-control': FOR_EVER, 'content-type': type }).send(picture);
   },
 
-  'POST /api/albums/:id/cover/reject': async ({ params, core }) => {
-    const album = (await (await core.session()).catalog.library()).album(params.id);
-    if (!album?.foundCover) throw new PeerError('NOT_FOUND', 'this album has no cover that was found online');
+  'POST /api/albums/:id/cover/reject': async ({ params, core, scope }) => {
+    const library = await (await core.session()).catalog.library();
+    const album = library.album(params.id);
+    if (!album?.foundCover || !within(library, scope.limit).album(album))
+      throw new PeerError('NOT_FOUND', 'this album has no cover that was found online');
     return written(core.people(({ lookup }) => lookup.rejectCover(album.id)));
   },
 
@@ -56,6 +66,8 @@ export const artworkHandlers: Handlers<typeof artworkRoutes> = {
 
   'POST /api/songs/:id/lyrics/lookup': (call) => lyricsOf(call, 'button'),
 
-  'POST /api/songs/:id/lyrics/reject': async ({ params, core }) =>
-    written((await core.session()).lyrics.reject(params.id)),
+  'POST /api/songs/:id/lyrics/reject': async (call) => {
+    const id = await playbackAccessOf(call).id(call.params.id);
+    return written((await call.core.session()).lyrics.reject(id));
+  },
 };

@@ -16,7 +16,7 @@ import { progressOf } from '../../library/progress.ts';
 import type { ResolvedUpdate } from '../../playback/remote-control.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
-import { queuesFor } from '../auth/device-access.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { changeQueue, devicesJson } from './playback.ts';
@@ -102,7 +102,7 @@ export const controlHandlers: Handlers<typeof controlRoutes> = {
     const { core, body } = call;
     checkFields(body);
     const viewer = await viewerOf(call);
-    const queues = await queuesFor(core, viewer);
+    const queues = await playbackAccessOf(call).queues();
     const found = await deviceFor(core, body.device, queues);
     const device = { id: found.id, name: found.called };
 

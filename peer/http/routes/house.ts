@@ -8,7 +8,8 @@ import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
 import { affectedListeners, strandedAlarms, strandedSpeakers } from '../../playback/outage.ts';
 import { isLocalRequest } from '../auth/origins.ts';
-import { type Caller, viewerOf } from '../auth/viewers.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
+import { type Caller, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { failoverAddresses } from './machines.ts';
 
@@ -42,15 +43,18 @@ async function activitiesFor(caller: Caller): Promise<ReadonlyMap<PeerId, Activi
   );
 }
 
-async function houseNow(caller: Caller): Promise<HouseJson> {
-  const { core } = caller;
+async function houseNow(caller: ScopedCaller): Promise<HouseJson> {
   const activities = await activitiesFor(caller);
-  const songs = await songsPlayed(core, activities);
+  const playback = playbackAccessOf(caller);
+  const songs = new Map<string, SongJson | null>();
+  for (const { song } of [...activities.values()].flatMap(({ listeners }) => listeners))
+    if (!songs.has(song)) songs.set(song, await playback.song(song));
+
   return [...activities].map(([machine, { listeners, sends }]) => ({
     id: machine,
     listeners: listeners.flatMap(({ player, person, isHere, song }) => {
       const known = songs.get(song);
-      if (known === undefined) return [];
+      if (!known) return [];
       const { id, title, artist, album, cover = null } = known;
       return [{ player, person, here: isHere, song: { id, title, artist, album, cover } }];
     }),

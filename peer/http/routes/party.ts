@@ -3,6 +3,7 @@ import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -42,16 +43,16 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     };
   },
 
-  'POST /api/party': ({ body, who, core }) =>
-    written(
-      core.party.begin(who, {
-        songs: body.songs,
-        positionMs: body.positionMs,
-        devices: body.devices,
-      }),
-    ),
+  'POST /api/party': async (call) => {
+    const { songs, positionMs, devices } = call.body;
+    await playbackAccessOf(call).checkAdded(songs);
+    return written(call.core.party.begin(call.who, { songs, positionMs, devices }));
+  },
 
-  'POST /api/party/songs': ({ body, who, core }) => written(core.party.add(who, body.songs)),
+  'POST /api/party/songs': async (call) => {
+    await playbackAccessOf(call).checkAdded(call.body.songs);
+    return written(call.core.party.add(call.who, call.body.songs));
+  },
 
   'POST /api/party/votes': ({ body, who, core }) => written(core.party.vote(who, body.song, body.isFor !== false)),
 

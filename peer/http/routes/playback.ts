@@ -2,9 +2,11 @@
 import assert from 'node:assert/strict';
 import type { DeviceJson, playbackRoutes, QueueSourceJson, QueueUpdate } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { PlaylistId } from '../../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import { currentPage } from '../../library/current-page.ts';
+import { within } from '../../library/libraries.ts';
+import { songWithin } from '../../library/scope.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
 import { folderOf } from '../../playback/edit-queue.ts';
 import { checkDevicesCanPlay } from '../../playback/offline-speaker.ts';
@@ -15,8 +17,9 @@ import type { ResolvedUpdate } from '../../playback/remote-control.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
-import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
-import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
+import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY } from '../auth/device-access.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
+import { type Caller, readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -27,21 +30,32 @@ const SILENT_SHOWN_MAX = 20;
 type QueueName = InputOf<'GET /api/queues/:person/:id', 'params'>;
 
 /** @throws PeerError NOT_FOUND, also for a queue that the caller may not see */
-async function queueNamed(caller: Caller, { person, id }: QueueName): Promise<HouseQueue> {
+async function queueNamed(caller: ScopedCaller, { person, id }: QueueName): Promise<HouseQueue> {
   const { profile } = await caller.core.person(person);
-  const queues = await queuesFor(caller.core, await viewerOf(caller));
+  const queues = await playbackAccessOf(caller).queues();
   const queue = queues.find((one) => one.profile === profile && one.device === id);
   if (queue === undefined) throw new PeerError('NOT_FOUND', 'nothing has been played in that queue');
   return queue;
 }
 
+const ifWithin = <T>(thing: T | undefined, isWithin: (thing: T) => boolean): T | undefined =>
+  thing && isWithin(thing) ? thing : undefined;
+
 /** A queue's album or artist may have been renamed. Its folder's name isn't stored, and it has no source while that
- *  is hidden or gone. */
-async function currentSource(core: Core, source: QueueSourceJson): Promise<QueueSourceJson> {
+ *  is hidden or gone. A person can name any page as a source, so only those within their limit are looked up. */
+async function currentSource({ core, scope }: ScopedCaller, source: QueueSourceJson): Promise<QueueSourceJson> {
   const { catalog, folderTree } = await core.session();
   const id = folderOf(source);
-  if (id === undefined) return currentPage(source, await catalog.soFar());
-  const folder = (await folderTree.view()).find(id);
+  if (id === undefined) {
+    const library = await catalog.soFar();
+    const isWithin = within(library, scope.limit);
+    return currentPage(source, {
+      album: (one) => ifWithin(library.album(one), isWithin.album),
+      artist: (one) => ifWithin(library.artist(one), isWithin.artist),
+    });
+  }
+
+  const folder = (await folderTree.view(scope.limit)).find(id);
   return folder ? { ...source, name: folder.name } : { ...source, name: '', href: '' };
 }
 
@@ -55,9 +69,26 @@ async function checkGuest({ core }: Caller, params: QueueName, body: QueueUpdate
     throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
 }
 
+/** A limited person's own queue skips what is outside their limit. Someone else's doesn't, and its radio or shuffle
+ *  would pick from its owner's libraries. @throws PeerError FORBIDDEN, NOT_FOUND */
+async function checkLimit(caller: ScopedCaller, name: QueueName, update: QueueUpdate): Promise<void> {
+  const { queue, rules } = await queueNamed(caller, name);
+  const { songs = [], insert, song, source } = update;
+  if (source?.radio || source?.isLibrary)
+    throw new PeerError('FORBIDDEN', 'you can only start a radio or shuffle in a queue of your own');
+
+  // A device names the song that it moves on to, which is added if the queue lacks it.
+  const isNew = song !== undefined && !queue.entries.some((one) => one.song === song && rules.isAvailable(one));
+  await playbackAccessOf(caller).checkAdded([...songs, ...(insert?.songs ?? []), ...(isNew ? [song] : [])]);
+}
+
 /** Updates a queue, if the caller may. @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND, SPEAKER_FAILED, TOO_LARGE */
-export async function changeQueue(caller: Caller, name: QueueName, update: ResolvedUpdate): Promise<Acknowledgement> {
-  const { core } = caller;
+export async function changeQueue(
+  caller: ScopedCaller,
+  name: QueueName,
+  update: ResolvedUpdate,
+): Promise<Acknowledgement> {
+  const { core, scope } = caller;
   const who = await core.person(name.person);
   const viewer = await viewerOf(caller);
   if (viewer.isGuest) await checkGuest(caller, name, update, viewer.profile);
@@ -67,9 +98,12 @@ export async function changeQueue(caller: Caller, name: QueueName, update: Resol
   for (const seed of update.source?.radio ?? [])
     if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
 
+  const isSent = scope.profile !== who.profile;
+  if (isSent && scope.limit) await checkLimit(caller, name, update);
+
   const owner = { who, device: name.id };
   await checkDevicesCanPlay(core, owner, update);
-  return core.remote.change(owner, update, viewer.profile);
+  return core.remote.change(owner, { ...update, isSent }, viewer.profile);
 }
 
 const NO_OUTPUT = {
@@ -113,7 +147,7 @@ export const devicesJson = async (core: Core): Promise<DeviceJson[]> =>
 
 export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues': async (call) => {
-    const all = await queuesFor(call.core, await viewerOf(call));
+    const all = await playbackAccessOf(call).queues();
     return toQueuesJson(
       call.core,
       all.filter(({ place }, i) => place.playing || i < SILENT_SHOWN_MAX),
@@ -128,14 +162,16 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   },
 
   'GET /api/queues/:person/:id/songs': async (call) => {
-    const { queue } = await queueNamed(call, call.params);
-    return call.core.songs.list(queue.songs);
+    const { queue, rules } = await queueNamed(call, call.params);
+    return call.core.songs.list(queue.entries.flatMap((entry) => (rules.isOutsideLimit(entry) ? [] : entry.song)));
   },
 
   'GET /api/queues/:person/:id/entries': async (call) => {
     const queue = await queueNamed(call, call.params);
-    const page = await queuePageJson(call.core, queue, { ...call.query, viewer: await viewerOf(call) });
-    return { ...page, source: await currentSource(call.core, page.source) };
+    const library = await (await call.core.session()).catalog.soFar();
+    const mayName = (song: SongId): boolean => songWithin(library, call.scope.limit, song) !== undefined;
+    const page = await queuePageJson(call.core, queue, { ...call.query, mayName, viewer: await viewerOf(call) });
+    return { ...page, source: await currentSource(call, page.source) };
   },
 
   'POST /api/queues/:person/:id': (call) => written(changeQueue(call, call.params, call.body)),

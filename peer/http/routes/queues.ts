@@ -2,6 +2,7 @@
 import type { queueRoutes } from '../../../lib/api/queues.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { isSomeoneElses, OWN_DEVICES_ONLY } from '../auth/device-access.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { songData, written } from '../shared.ts';
@@ -10,7 +11,9 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
   'GET /api/playback-sessions': async (call) => {
     const who = await readableProfile(call, call.query.profile);
     const queues = await songData(call.core, (made) => made.queues.of(who));
-    return [...queues].map(([device, { songs, index, positionMs, playing, at }]) => ({
+    const open = call.scope.limit && (await playbackAccessOf(call).queues()).filter(({ profile }) => profile === who);
+    const shown = [...queues].filter(([device]) => open?.some((one) => one.device === device) ?? true);
+    return shown.map(([device, { songs, index, positionMs, playing, at }]) => ({
       device,
       queue: [...songs],
       index,

@@ -8,6 +8,7 @@ import { chaptersJsonOf } from '../../library/chapters.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
+import { playbackAccessOf } from '../auth/playback-access.ts';
 import { dlnaAudioHeaders, readsChunks } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
@@ -29,25 +30,33 @@ function checkFormat(format: 'wav' | undefined, original: boolean): void {
 }
 
 export const songHandlers: Handlers<typeof songRoutes> = {
-  'GET /api/songs/:id': async ({ params, core }) => {
-    const song = found(await core.songs.get(params.id), 'song');
-    const held = await (await core.session()).catalog.songStartingWith(song.id);
+  'GET /api/songs/:id': async (call) => {
+    const song = found(await playbackAccessOf(call).song(call.params.id), 'song');
+    const held = await (await call.core.session()).catalog.songStartingWith(song.id);
     const chapters = chaptersJsonOf(held);
     return chapters.length > 0 ? { ...song, chapters } : song;
   },
 
-  'POST /api/songs/files': async ({ body, core, access, request }) => ({
-    files: await core.songFiles.of(body.songs, { withFullPaths: await access.managesComputer(request) }),
+  'POST /api/songs/files': async ({ body, core, scope, access, request }) => ({
+    files: await core.songFiles.of(body.songs, {
+      withFullPaths: await access.managesComputer(request),
+      limit: scope.limit,
+    }),
   }),
 
-  'GET /api/songs/:id/audio': ({ params, query, core, playUrls, request, reply }) => {
-    const { file, original = false, format, next } = query;
+  'GET /api/songs/:id/audio': async (call) => {
+    const { params, query, core, request, reply } = call;
+    const { file, original = false, format } = query;
     const transcoding = transcodingOf(query);
-    if (transcoding) return sendTranscoding({ core, playUrls, request, reply }, params.id, transcoding);
-
     checkFormat(format, original);
+
+    const playback = playbackAccessOf(call);
+    const id = await playback.id(params.id);
+    if (transcoding) return sendTranscoding(call, id, transcoding);
+
+    const next = query.next && (await playback.findId(query.next));
     const options = { ...streamOf(request), original, file, format, next };
-    return play((signal) => core.audio(params.id, { ...options, signal }), request, reply, original);
+    return play((signal) => core.audio(id, { ...options, signal }), request, reply, original);
   },
 
   'GET /api/transcoding': async ({ core }) => ({
@@ -60,11 +69,15 @@ export const songHandlers: Handlers<typeof songRoutes> = {
 
   'GET /api/sample': ({ core, request, reply }) => play(() => core.sample(), request, reply),
 
-  'POST /api/play': async ({ body, core, access, playUrls, request }) => {
-    const { song, file, original = false, format, next } = body;
+  'POST /api/play': async (call) => {
+    const { body, core, access, playUrls, request } = call;
+    const { file, original = false, format } = body;
     const transcoding = transcodingOf(body);
     checkFormat(format, original);
 
+    const playback = playbackAccessOf(call);
+    const song = await playback.id(body.song);
+    const next = body.next && (await playback.findId(body.next));
     found((await core.songs.getPlayable([song]))[0] ?? null, 'song');
     if (transcoding) await transcoderFor(core, transcoding);
     await (await core.session()).streaming.checkDecodable(song, format);

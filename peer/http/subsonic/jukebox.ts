@@ -5,15 +5,15 @@ import type { SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { changeDevice } from '../../playback/change-device.ts';
 import { type JukeboxAction, jukeboxChange } from '../../playback/jukebox.ts';
+import { songsOfEntries } from '../../playback/queue-json.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
-import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 import { command } from '../../../lib/system/command.ts';
-import { viewerOf } from './viewer.ts';
+import { playbackAccessOf, viewerOf } from './viewer.ts';
 
 interface Jukebox {
   readonly speaker: HouseDevice;
@@ -34,8 +34,7 @@ const refuse = ({ parameters }: Call, why: string): Refusal =>
  *  somebody's TV. */
 async function jukeboxOf(call: Call): Promise<Jukebox> {
   const { peer, who } = call;
-  const viewer = await viewerOf(call);
-  const [devices, queues] = await Promise.all([peer.remote.devices(), queuesFor(peer, viewer)]);
+  const [devices, queues] = await Promise.all([peer.remote.devices(), playbackAccessOf(call).queues()]);
 
   const speakers = devices.filter(({ type }) => type === 'speaker');
   // The latest queue comes first.
@@ -50,13 +49,18 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
     );
 
   const queue = queues.find((one) => one.devices.includes(speaker.id));
-  const found = await peer.songs.getMany(queue?.queue.songs ?? []);
-  return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
+  const found = queue ? await songsOfEntries(peer, queue, queue.queue.entries) : [];
+  return { speaker, queue, songs: found.flatMap((song, index) => (!song || song.isStation ? [] : [{ song, index }])) };
 }
 
 async function change(call: Call, { speaker, queue }: Jukebox, action: JukeboxAction): Promise<void> {
   const found = jukeboxChange(action, { who: call.who, speaker: speaker.id, queue });
-  if (found) await call.peer.remote.change(found.owner, found.update, (await viewerOf(call)).profile);
+  if (!found) return;
+
+  // Only `add` brings songs into someone else's queue. A person's own queue skips what is outside their limit.
+  const isSent = action.kind === 'add' && found.owner.who.profile !== call.who.profile;
+  if (isSent) await playbackAccessOf(call).checkAdded(action.songs);
+  await call.peer.remote.change(found.owner, { ...found.update, isSent }, (await viewerOf(call)).profile);
 }
 
 /** The index in the queue of the song that the app names. */

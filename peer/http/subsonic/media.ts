@@ -17,7 +17,7 @@ import { GET_ARTIST_IMAGE } from './login.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from '../../library/placeholder.ts';
 import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
-import { viewerOf } from './viewer.ts';
+import { playbackAccessOf, viewerOf } from './viewer.ts';
 
 const A_DAY = 'max-age=86400';
 /** A cover's id is the hash of its picture. */
@@ -27,7 +27,8 @@ const FOR_EVER = 'max-age=31536000, immutable';
 export const streamOfCall = ({ request, parameters }: Call): StreamRequest =>
   streamOf(request, `${parameters.maybeText('u')} ${parameters.maybeText('c')}`);
 
-/** Sends the original file, unmodified. @param options.exact whether only the id's own encoding will do */
+/** Sends the original file, unmodified. The caller has checked the limit.
+ *  @param options.exact whether only the id's own encoding will do */
 export async function sendOriginal(
   call: Call,
   song: SongId,
@@ -55,9 +56,10 @@ async function download(call: Call): Promise<null> {
   const kind = parseSubsonicId(id)?.kind;
   if (kind === 'playlist')
     return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
-  if (kind !== 'album') return sendOriginal(call, songIdOf(id), { download: true, exact: false });
+  if (kind !== 'album')
+    return sendOriginal(call, await playbackAccessOf(call).id(songIdOf(id)), { download: true, exact: false });
 
-  const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
+  const { album, tracks } = found(await call.scope.library.album(id), 'album');
   return sendArchive(call, {
     name: [album.artist, album.name].filter(Boolean).join(' - '),
     songs: await tracks.toArray(),
@@ -70,14 +72,13 @@ async function download(call: Call): Promise<null> {
 /** Resolves an id to a cover id. Apps also request covers by the ids of songs, albums, artists, playlists and
  *  folders. */
 async function resolveCoverId(call: Call, shown: string): Promise<string | null> {
-  const { peer } = call;
+  const { library } = call.scope;
   const thing = parseSubsonicId(shown);
-  const { library } = await peer.session();
   switch (thing?.kind) {
     case 'cover':
       return thing.id;
     case 'song':
-      return (await peer.songs.get(thing.id as SongId))?.cover ?? null;
+      return (await playbackAccessOf(call).song(thing.id as SongId))?.cover ?? null;
     case 'album':
       return (await library.album(thing.id))?.album.cover ?? null;
     case 'artist':
@@ -94,11 +95,12 @@ async function sendCover(call: Call, shown: string): Promise<null> {
   const { peer, parameters, reply } = call;
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
+  const isSeen = id !== null && (await playbackAccessOf(call).seesCover(id));
 
   const { pictures, thumbnails } = (await peer.session()).sharing;
   const read = (cover: string): Promise<Uint8Array | null> =>
     size === undefined ? pictures.cover(cover, goneSignal(reply)) : thumbnails.get(cover, size);
-  const picture = id === null ? null : await read(id).catch(() => null);
+  const picture = isSeen ? await read(id).catch(() => null) : null;
 
   const type = picture === null ? undefined : pictureTypeOf(picture);
   // This is false if the placeholder has to be sent instead of the requested picture.
@@ -146,11 +148,11 @@ async function lyricsOf(call: Call, song: SongJson): Promise<LyricsJson | null> 
 }
 
 async function lyricsByNames(call: Call): Promise<Content> {
-  const { peer, parameters } = call;
+  const { scope, parameters } = call;
   const artist = parameters.maybeText('artist') ?? '';
   const title = parameters.maybeText('title') ?? '';
   const { songs } =
-    title === '' ? { songs: [] } : await peer.songs.search(`${artist} ${title}`, { limit: 1, offset: 0 });
+    title === '' ? { songs: [] } : await scope.songs.search(`${artist} ${title}`, { limit: 1, offset: 0 });
   const [song] = songs;
   const lyrics = song && (await lyricsOf(call, song));
 
@@ -162,7 +164,7 @@ async function lyricsByNames(call: Call): Promise<Content> {
 }
 
 async function structuredLyrics(call: Call): Promise<Content[]> {
-  const song = found(await call.peer.songs.get(songIdOf(call.parameters.text('id'))), 'song');
+  const song = found(await playbackAccessOf(call).song(songIdOf(call.parameters.text('id'))), 'song');
   const isEnhanced = call.parameters.flag('enhanced', false);
   const lyrics = await lyricsOf(call, song);
   if (lyrics === null) return [];

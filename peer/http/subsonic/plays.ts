@@ -2,6 +2,7 @@
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
+import { songWithin } from '../../library/scope.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { UNDATED_BEFORE } from '../../user-data/play.ts';
 import { isLocalRequest } from '../auth/origins.ts';
@@ -9,9 +10,8 @@ import { type Content, Refusal } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { parseSubsonicId, songIdOf, toSubsonicSongId } from './ids.ts';
-import { songsOf } from './lists.ts';
 import { songEntriesOf, toSubsonicSongs } from './to-subsonic.ts';
-import { viewerOf } from './viewer.ts';
+import { playbackAccessOf, viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;
 /** A song counts as played after half of its length, or after this long if that comes first. */
@@ -134,7 +134,8 @@ async function getNowPlaying(call: Call): Promise<Content> {
   const entry = [];
   for (const { song, playing } of [...onApps(call, now), ...(await onDevices(call, now))]) {
     if (!viewer.seesListeningOf(playing.username)) continue;
-    const [shown] = await toSubsonicSongs(call, await songsOf(call, [song]));
+    const known = await playbackAccessOf(call).song(song);
+    const [shown] = await toSubsonicSongs(call, known ? [known] : []);
     if (shown !== undefined) entry.push({ ...shown, ...playing });
   }
   return { nowPlaying: { entry } };
@@ -170,14 +171,14 @@ interface ShownQueue {
   readonly current: string | undefined;
 }
 
-/** The queue without songs that nobody has any more. */
+/** The queue without songs that nobody has any more, and without those outside the limit. */
 async function queueShown(call: Call): Promise<ShownQueue> {
-  const { peer, who } = call;
+  const { peer, who, scope } = call;
   const saved = (await peer.remote.queues()).find(
     ({ profile, device }) => profile === who.profile && device === APPS,
   )?.queue;
   const library = await (await peer.session()).catalog.library();
-  const songs = (saved?.songs ?? []).filter((id) => library.song(id));
+  const songs = (saved?.songs ?? []).filter((id) => library.song(id) && songWithin(library, scope.limit, id) === id);
 
   const here = new Set<string>(songs);
   const before = saved?.songs.slice(0, saved.index).filter((id) => here.has(id)).length ?? 0;

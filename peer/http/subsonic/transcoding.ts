@@ -29,6 +29,7 @@ import { decisionOf, targetOfDecision } from './decision.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { sendOriginal, streamOfCall } from './media.ts';
+import { playbackAccessOf } from './viewer.ts';
 
 /** The format for an app that only limits the bit rate. All apps can play it. */
 const USUAL: FormatName = 'mp3';
@@ -185,16 +186,16 @@ async function* ofLength(parts: Stream, bytes: number): AsyncGenerator<Uint8Arra
 }
 
 /** The song that the calls of the extension `transcoding` name. */
-function mediaOf(call: Call, stream: StreamRequest): Promise<Source> {
+async function mediaOf(call: Call, stream: StreamRequest): Promise<Source> {
   const { parameters } = call;
   if (parameters.text('mediaType') !== 'song') throw new Refusal('notFound', 'only songs are supported');
-  return sourceOf(call, songIdOf(parameters.text('mediaId')), stream);
+  return sourceOf(call, await playbackAccessOf(call).id(songIdOf(parameters.text('mediaId'))), stream);
 }
 
 export const transcoding: Endpoints = {
   stream: async (call) => {
     const { parameters, peer } = call;
-    const id = songIdOf(parameters.text('id'));
+    const id = await playbackAccessOf(call).id(songIdOf(parameters.text('id')));
     const format = parameters.maybeText('format')?.toLowerCase() ?? '';
     const kbpsMax = parameters.maybeWhole('maxBitRate') ?? 0;
     const fromSeconds = parameters.maybeWhole('timeOffset') ?? 0;

@@ -1,5 +1,6 @@
 // What the person behind a music app may see.
 import { Viewer } from '../../user-data/viewer.ts';
+import { PlaybackAccess } from '../auth/playback-access.ts';
 import { identityOfAccount } from '../auth/viewers.ts';
 import type { Call } from './endpoint.ts';
 
@@ -8,3 +9,6 @@ export const viewerOf = ({ peer, who }: Call): Promise<Viewer> =>
     (people) =>
       new Viewer(people, who.app ? identityOfAccount(who.app.account) : { kind: 'guest', profile: who.profile }),
   );
+
+export const playbackAccessOf = (call: Call): PlaybackAccess =>
+  new PlaybackAccess(call.peer, call.scope, () => viewerOf(call));

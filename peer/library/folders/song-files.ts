@@ -10,6 +10,8 @@ import { lookUpRealPath } from '../../../storage/gate/look-up.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { OriginalFile } from '../../../storage/library/table/holder-table.ts';
 import type { Members } from '../../members/members.ts';
+import type { LibraryScope } from '../libraries.ts';
+import { songWithin } from '../scope.ts';
 import type { FolderTree, ShownPath } from './folder-tree.ts';
 
 interface SongFilesSession {
@@ -28,6 +30,9 @@ interface SongFilesOptions {
 interface PathAccess {
   /** Only for a caller with this computer's login. */
   readonly withFullPaths: boolean;
+  /** A limited person gets no paths. A library lists files and not their folders, so a copy of one of its files in
+   *  another folder can't be told from it. */
+  readonly limit?: LibraryScope | undefined;
 }
 
 type Place = Pick<SongFileJson, 'path' | 'location'>;
@@ -55,12 +60,13 @@ export class SongFiles {
   }
 
   /** One item for each path, in the order of the songs. The same recording on another album is not included. */
-  async of(songs: readonly SongId[], access: PathAccess): Promise<SongFileJson[]> {
+  async of(songs: readonly SongId[], { withFullPaths, limit }: PathAccess): Promise<SongFileJson[]> {
     const { catalog, folderTree, members, replica } = await this.#options.session();
     const library = await catalog.library();
 
     // The library is read without a pause, because it may change while paths are looked up.
-    const originals = [...new Set(songs)].flatMap((song) => {
+    const allowed = [...new Set(songs)].filter((song) => songWithin(library, limit, song) === song);
+    const originals = allowed.flatMap((song) => {
       const encodings = [song, ...library.recordings.versionsOf(song)].flatMap((id) => library.song(id) ?? []);
       return encodings.flatMap((entry) => {
         const { codec, suffix } = entry.format;
@@ -78,7 +84,7 @@ export class SongFiles {
       });
     });
 
-    const shownPaths = await folderTree.pathsOf(originals.map(({ audio }) => audio));
+    const shownPaths = limit ? [] : await folderTree.pathsOf(originals.map(({ audio }) => audio));
     const shownByFile = groupBy(shownPaths, keyOf);
 
     const listed: SongFileJson[] = [];
@@ -86,7 +92,7 @@ export class SongFiles {
       const { computer, file } = original;
       const ofComputer = { computer, computerName: this.#options.nameOf(computer), online: members.isOnline(computer) };
       const places =
-        computer === replica.self && access.withFullPaths
+        computer === replica.self && withFullPaths && !limit
           ? await this.#fullPathsOf(file)
           : publicPlacesOf(original, shownByFile.get(keyOf(original)));
       for (const place of places)

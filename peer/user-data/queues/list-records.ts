@@ -78,8 +78,9 @@ const PLACING = codec.tuple({
   song: songField,
   isAdded: codec.flag,
   reason: codec.nullAsUndefined(reasonField),
-  /** Only written if it is true. */
+  /** The last two flags are only written as far as one is true. */
   isPicked: codec.flag,
+  isSent: codec.flag,
 });
 
 /** A removal names no list. */
@@ -89,17 +90,21 @@ const editField: codec.Codec<Edit> = {
   encode({ id, stamp, placed }) {
     if (placed === undefined) return REMOVAL.encode({ id, stamp });
     const { list, position, entry } = placed;
-    const { song, isAdded, reason, isPicked = false } = entry;
-    const elements = PLACING.encode({ id, stamp, list, position, song, isAdded, reason, isPicked });
-    return isPicked ? elements : elements.slice(0, -1);
+    const { song, isAdded, reason, isPicked = false, isSent = false } = entry;
+    const elements = PLACING.encode({ id, stamp, list, position, song, isAdded, reason, isPicked, isSent });
+    return isSent ? elements : elements.slice(0, isPicked ? -1 : -2);
   },
   decode(wire) {
     if (ANY_EDIT.decode(wire).list === undefined) return REMOVAL.decode(wire);
-    const { id, stamp, list, position, song, isAdded, reason, isPicked } = PLACING.decode(wire);
+    const { id, stamp, list, position, song, isAdded, reason, isPicked, isSent } = PLACING.decode(wire);
     return {
       id,
       stamp,
-      placed: { list, position, entry: { id, song, isAdded, reason, ...(isPicked && { isPicked }) } },
+      placed: {
+        list,
+        position,
+        entry: { id, song, isAdded, reason, ...(isPicked && { isPicked }), ...(isSent && { isSent }) },
+      },
     };
   },
 };

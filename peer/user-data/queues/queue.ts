@@ -15,6 +15,8 @@ export interface QueueEntry extends Listed {
   readonly song: SongId;
   /** Why a radio or autoplay chose the song. */
   readonly reason?: ReasonJson | undefined;
+  /** True if the song is outside the owner's limit, and plays because someone else has put it here. */
+  readonly isSent?: boolean | undefined;
 }
 
 /** The devices that play a queue, and the clock that they follow. */

@@ -165,7 +165,7 @@ t.test('search finds everything that the person may use', async (t) => {
 
 t.test('direct links and likes are not filtered', async (t) => {
   const { id, albumId, artists } = songIn('music');
-  t.equal(librariesIn(await ben.ask('GET /api/songs/:id', { params: { id } })), 'music');
+  t.equal((await ben.caller.ask('GET /api/songs/:id', { params: { id } })).status, 404);
   t.equal((await ben.ask('GET /api/albums/:id', { params: { id: albumId! } })).tracks.length, SONGS_MIN + 2);
   t.equal((await ben.ask('GET /api/artists/:id', { params: { id: artists![0]!.id } })).albums.length, 1);
   t.equal(librariesIn(await ben.ask('GET /api/stars', { query: { profile: 'Ben' } })), ALL);

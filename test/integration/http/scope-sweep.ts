@@ -18,6 +18,7 @@ import { PASSWORD } from '../../fixtures/private-house.ts';
 /** The requests that may ignore a limit, by the reason. */
 const UNLIMITED: Readonly<Record<string, readonly string[]>> = {
   "a person's backup has all their data": ['GET /api/backup/profile'],
+  'a party is for everyone': ['GET /api/party'],
   'reports of listening are accepted for any song, and answer with no names': [
     ...['POST /api/plays', 'POST /api/skips', 'POST /api/playing', 'POST /api/bookmarks', 'POST /api/stars'],
     ...['scrobble', 'reportPlayback', 'createBookmark', 'deleteBookmark', 'star', 'unstar'],

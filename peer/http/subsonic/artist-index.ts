@@ -1,5 +1,5 @@
 // The index of all artists, which apps load whenever they open. A large library's takes a second to write, so each
-// artist's entry is kept as bytes until that artist changes. Kept entries are the same for everyone: those of artists
+// artist's entry is kept as bytes until that artist changes. Kept entries are shared between people: those of artists
 // that the person has liked or rated are written again for each request.
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import type { ArtistJson } from '../../../lib/api/library.ts';
@@ -9,8 +9,9 @@ import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { grown } from '../../../storage/library/search/arena.ts';
 import { toArtistJson } from '../../library/album-json.ts';
 import { selectArtists } from '../../library/artists.ts';
-import { changedArtists, following } from '../../library/following.ts';
-import { hasWholeArtist, type LibraryScope } from '../../library/libraries.ts';
+import { musicOutside } from '../../library/folders/music-outside.ts';
+import { changedArtists, following, followingByKey } from '../../library/following.ts';
+import { hasWholeArtist, type LibraryScope, scopeKey, SCOPES_MAX } from '../../library/libraries.ts';
 import { selectAlbums } from '../../library/selections.ts';
 import type { Call } from './endpoint.ts';
 import { artistShown } from './to-subsonic.ts';
@@ -18,6 +19,7 @@ import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
 import { compareSortTexts, headingOf } from '../../../lib/music/collation.ts';
 import { sortText } from '../../../lib/music/names.ts';
+import { isPartOf, partSuffixOf, type Tree } from './folder-ids.ts';
 import type { Subfolder } from './folders.ts';
 
 /** A few milliseconds of work. */
@@ -128,11 +130,19 @@ const keptEntries = (): ((library: Library) => Entries) =>
     },
   });
 
+/** The entries that only count some libraries, or whose ids have a suffix. Each scope has some with and some without. */
+function keptPartialEntries(): (library: Library, key: string) => Entries {
+  const kept = followingByKey<Entries>(2 * SCOPES_MAX);
+  const build = (): Entries => new Entries();
+  return (library, key) => kept(library, key, { build, update: build });
+}
+
 /** The syntax of the index in each format. Letters need no escaping. Every entry starts with the separator, which is
  *  cut from the first entry under each letter. */
 const SYNTAXES = {
   json: {
     entriesOf: keptEntries(),
+    partialEntriesOf: keptPartialEntries(),
     entry: (artist: Content) => `,${JSON.stringify(artist)}`,
     separator: ',',
     ampersand: '&',
@@ -141,6 +151,7 @@ const SYNTAXES = {
   },
   xml: {
     entriesOf: keptEntries(),
+    partialEntriesOf: keptPartialEntries(),
     entry: (artist: Content) => xmlElementOf('artist', artist),
     separator: '',
     ampersand: '&amp;',
@@ -149,10 +160,10 @@ const SYNTAXES = {
   },
 } as const;
 
-/** For `getIndexes`: the top shown folders, and the only artists to list beside them. */
+/** For `getIndexes`: the top shown folders, and the tree that decides which artists are listed beside them. */
 export interface ShownIndex {
   readonly folders: readonly Subfolder[];
-  readonly artists: ReadonlySet<string>;
+  readonly tree: Tree;
 }
 
 /** The bytes of the field `index`: artists under their first letters. @param imageBase see `artistImageBase` */
@@ -162,7 +173,7 @@ export async function artistIndex(
   imageBase: string,
   shown?: ShownIndex,
 ): Promise<Buffer[]> {
-  const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
+  const { entriesOf, partialEntriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
 
   const libraries = call.scope.listed;
@@ -174,9 +185,19 @@ export async function artistIndex(
   const letters = new Map<string, Run[]>();
   const runsOf = (letter: string): Run[] => letters.getOrInsert(letter, []);
 
+  const outside = shown && !shown.tree.view.isEmpty ? musicOutside(shown.tree.view) : undefined;
+  // Without shown folders or a chosen library, every entry holds its whole artist.
+  const tree = outside || shown?.tree.chosen.length ? shown?.tree : undefined;
+  const partSuffix = tree ? partSuffixOf(tree) : '';
+  const suffixOf = (id: string): string => (tree && isPartOf(tree, id) ? partSuffix : '');
+
+  const textOf = (artist: Content, suffix: string): string =>
+    entry(suffix === '' ? artist : { ...artist, id: `${artist['id'] as string}${suffix}` });
+
   const addPersonal = (artist: ArtistJson): void => {
-    if (hasAlbums(artist))
-      runsOf(letterOf(artist)).push(runOf(entry(artistShown({ people, profile }, artist, imageBase))));
+    if (!hasAlbums(artist)) return;
+    const text = textOf(artistShown({ people, profile }, artist, imageBase), suffixOf(artist.id));
+    runsOf(letterOf(artist)).push(runOf(text));
   };
 
   function* addAll(artists: readonly Artist[]): Steps<void> {
@@ -185,20 +206,27 @@ export async function artistIndex(
 
     /** Returns the position at which to continue. */
     const addSome = (start: number): number => {
-      const entries = entriesOf(library);
+      const whole = entriesOf(library);
+      const partial = new Map<string, Entries>();
+      const partialWith = (suffix: string): Entries => partialEntriesOf(library, `${scopeKey(libraries)} ${suffix}`);
       const end = Math.min(artists.length, start + COPIED_PER_STEP);
       let at = start;
       for (let written = 0; at < end && written < WRITTEN_PER_STEP; at++) {
         const artist = artists[at] as Artist;
-        if (shown && !shown.artists.has(artist.id)) continue;
-        if (marked.has(artist.row) || !hasWholeArtist(library, libraries, artist)) {
+        if (outside && !outside.isListed(artist.id)) continue;
+        if (marked.has(artist.row)) {
           addPersonal(toArtistJson(artist, library, libraries));
           written += 1;
           continue;
         }
+
+        const suffix = tree ? suffixOf(artist.id) : '';
+        const isWhole = suffix === '' && hasWholeArtist(library, libraries, artist);
+        const entries = isWhole ? whole : partial.getOrInsertComputed(suffix, partialWith);
         if (!entries.has(artist.row)) {
-          const json = toArtistJson(artist, library, undefined);
-          entries.set(artist.row, letterOf(json), hasAlbums(json) ? entry(artistShown(undefined, json, '')) : '');
+          const json = toArtistJson(artist, library, libraries);
+          const text = hasAlbums(json) ? textOf(artistShown(undefined, json, ''), suffix) : '';
+          entries.set(artist.row, letterOf(json), text);
           written += 1;
         }
         entries.appendTo(runsOf, artist.row, imageRun);
@@ -218,10 +246,10 @@ export async function artistIndex(
 
   if (shown) await inTurns(addFolders(shown.folders));
   await inTurns(addAll(selectArtists(library, { libraries, albumArtists: libraries !== undefined })));
-  if (shown?.artists.has(NO_ARTIST) ?? true) addPersonal(unknownArtistIn(library, libraries));
+  if (outside?.isListed(NO_ARTIST) ?? true) addPersonal(unknownArtistIn(library, libraries));
 
   // Artists arrive in order, but folders may have started letters that come later.
-  const inOrder = shown ? [...letters].sort(([a], [b]) => compareSortTexts(a, b)) : [...letters];
+  const inOrder = outside ? [...letters].sort(([a], [b]) => compareSortTexts(a, b)) : [...letters];
   const parts = inOrder.flatMap(([letter, runs], i) => {
     const [open, close] = aroundLetter(letter);
     const entries = runs.map(({ page, start, end }, k) => page.subarray(start + (k === 0 ? separator.length : 0), end));

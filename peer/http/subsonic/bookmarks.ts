@@ -7,7 +7,6 @@ import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
-import { songsOf } from './lists.ts';
 import { unlessGone } from './queued.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 
@@ -17,21 +16,21 @@ async function getBookmarks(call: Call): Promise<Content> {
   const all = await songData(peer, async (people) =>
     openBookmarks(people, who.profile, await markedRecordings(people, who.profile)),
   );
-  const songs = await songsOf(
+  // Within a limit, a song may be found under the id of the same recording on another album.
+  const songs = await call.scope.songs.getMany(all.map(({ song }) => song));
+  const entries = await toSubsonicSongs(
     call,
-    all.map(({ song }) => song),
+    songs.filter((song) => song !== null),
   );
-  const entries = await toSubsonicSongs(call, songs);
-  const entryOf = new Map(songs.map(({ id }, i) => [id, entries[i]]));
   const bookmark = all
-    .filter(({ song }) => entryOf.has(song))
-    .map(({ song, positionMs, comment, createdAt, at }) => ({
+    .filter((_, i) => songs[i] !== null)
+    .map(({ positionMs, comment, createdAt, at }, i) => ({
       position: positionMs,
       username: who.name,
       comment: comment || undefined,
       created: toSubsonicDate(createdAt),
       changed: toSubsonicDate(at),
-      entry: entryOf.get(song),
+      entry: entries[i],
     }));
   return { bookmarks: { bookmark } };
 }

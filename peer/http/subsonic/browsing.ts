@@ -7,12 +7,14 @@ import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
-import type { FolderView } from '../../library/folders/folder-view.ts';
+import { musicOutside } from '../../library/folders/music-outside.ts';
+import { scopeKey } from '../../library/libraries.ts';
 import { artistImageBase } from './artist-images.ts';
 import { artistIndex, hasAlbums, type ShownIndex, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { childrenOf, isFolderId, openNamedTop, openTop, ownSongsOf, shownDirectory, subfoldersOf } from './folders.ts';
+import { isFolderId, isPartOf, openTree, partSuffixOf, type Tree } from './folder-ids.ts';
+import { exampleIdOf, folderDirectory, subfoldersOf, topChildrenOf, topSongsOf } from './folders.ts';
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import {
@@ -33,12 +35,11 @@ const IGNORED_ARTICLES = 'The El La Los Las Le Les';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, offset: 0 };
 const TOP_SONGS = 50;
 
-async function artistsOfAlbums(call: Call, view: FolderView): Promise<LazyList<ArtistJson>> {
+async function artistsOfAlbums(call: Call, { view }: Tree): Promise<LazyList<ArtistJson>> {
   const { catalog } = await call.peer.session();
   const { artists } = await call.scope.library.within({ ...call.scope, listed: view.scope }).lazyArtists('', ALL);
   const unknown = LazyList.from([unknownArtistIn(await catalog.library(), view.scope)]);
-  const isListed = (artist: ArtistJson): boolean =>
-    hasAlbums(artist) && (view.isEmpty || view.artistsOutside.has(artist.id));
+  const isListed = (artist: ArtistJson): boolean => hasAlbums(artist) && musicOutside(view).isListed(artist.id);
   return artists.concat(unknown).mapSlices((some) => some.filter(isListed));
 }
 
@@ -47,23 +48,27 @@ const indexFor = async (call: Call, shown?: ShownIndex): Promise<Written> =>
 
 /** Lists the top shown folders and their songs, and the artists of all other music, unless the app already has them. */
 async function indexes(call: Call): Promise<Content> {
-  const top = await openNamedTop(call);
-  const shown = top.view.isEmpty
-    ? undefined
-    : { folders: await subfoldersOf(call, top), artists: top.view.artistsOutside };
+  const tree = await openTree(call);
+  const { view, chosen } = tree;
+  const hasTopSongs = view.rowsIn(view.top).length > 0;
+  const directories = [...view.foldersIn(view.top), ...(hasTopSongs ? [view.top] : [])];
+  const shown = { tree, folders: await subfoldersOf(call, tree, directories) };
 
   // The addresses of pictures differ from app to app, and must not count as a change.
-  const json = await artistIndex(call, 'json', '', shown);
-  const contents = shown ? [...json, Buffer.from(top.view.digest)] : json;
+  const contents = await artistIndex(call, 'json', '', shown);
+  if (!view.isEmpty) contents.push(Buffer.from(view.digest));
+  // Another limit can change what the entries hold without changing the entries.
+  contents.push(Buffer.from(scopeKey(call.scope.limit)));
+
   const { changeTimes } = await call.peer.session();
   // Each person has their own index, because it includes their likes and ratings.
-  const list = top.library ? `library/${top.library}` : 'artists';
+  const list = chosen.length > 0 ? `library/${chosen.join('-')}` : 'artists';
   const lastModified = await changeTimes.of(`${list}/${call.who.profile}`, contents);
   const fields = { ignoredArticles: IGNORED_ARTICLES, lastModified };
   if (Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified) return { indexes: fields };
 
   const index = await indexFor(call, shown);
-  return { indexes: { ...fields, index, ...(shown && { child: await ownSongsOf(call, top) }) } };
+  return { indexes: { ...fields, index, ...(!view.isEmpty && { child: await topSongsOf(call, tree) }) } };
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: LazyList<Content> }> {
@@ -102,21 +107,23 @@ async function musicFolder(call: Call, id: number): Promise<Content> {
           (await musicFolders(call)).find((one) => one.id === id),
           'folder',
         );
-  const top = await openTop(call, id || undefined);
+  const tree = await openTree(call, id === FOLDER.id ? [] : [id]);
+  const entryIdOf = (artist: string): string => (isPartOf(tree, artist) ? artist + partSuffixOf(tree) : artist);
 
-  const artists = await artistEntries(call, await artistsOfAlbums(call, top.view));
+  const artists = await artistEntries(call, await artistsOfAlbums(call, tree));
   const child = artists.map(({ name, albumCount: _, roles: _roles, artistImageUrl: _url, ...artist }) => ({
     ...artist,
+    id: entryIdOf(artist['id'] as string),
     title: name,
     artist: name,
     isDir: true,
   }));
-  return { id: String(id), name, child: (await childrenOf(call, top)).concat(child) };
+  return { id: String(id), name, child: (await topChildrenOf(call, tree)).concat(child) };
 }
 
 /** Lists a folder for apps that browse by folders. An artist holds albums, and an album holds songs. */
 async function directory(call: Call, id: string): Promise<Content> {
-  if (isFolderId(id)) return shownDirectory(call, id);
+  if (isFolderId(id)) return folderDirectory(call, id);
   if (/^\d+$/.test(id)) return musicFolder(call, Number(id));
 
   const thing = parseSubsonicId(id);
@@ -143,7 +150,8 @@ export const browsing: Endpoints = {
   getArtists: async (call) => ({ artists: { ignoredArticles: IGNORED_ARTICLES, index: await indexFor(call) } }),
   getIndexes: indexes,
   getArtist: async (call) => {
-    const { artist, albums } = await artistWithAlbums(call, artistIdOf(call.parameters.text('id')));
+    const id = artistIdOf(await exampleIdOf(call, call.parameters.text('id')));
+    const { artist, albums } = await artistWithAlbums(call, id);
     const [shown] = await toSubsonicArtists(call, [artist]);
     return { artist: { ...shown, albumCount: albums.length, album: await toSubsonicAlbums(call, albums) } };
   },

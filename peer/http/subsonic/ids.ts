@@ -1,6 +1,6 @@
 // The ids that music apps see. Some apps treat an id without letters as a number or a folder, and others truncate it at
 // any punctuation except a dash. So each has a prefix for its kind: so- song, al- album, ar- artist, pl- playlist, co-
-// cover, fo- folder (folders.ts).
+// cover, fo- folder (folder-ids.ts).
 import { isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { Refusal } from './response.ts';
 

@@ -23,16 +23,17 @@ const IMAGE_SIDES = { small: 96, medium: 320, large: 800 } as const;
 
 /** The protocol also accepts the id of one of the artist's songs or albums. */
 async function artistIdIn(call: Call): Promise<string | undefined> {
-  const { peer, parameters } = call;
+  const { scope, parameters } = call;
   const thing = parseSubsonicId(await exampleIdOf(call, parameters.text('id')));
-  if (thing?.kind === 'song') return (await peer.songs.get(thing.id as SongId))?.artists?.[0]?.id;
-  if (thing?.kind === 'album') return (await (await peer.session()).library.album(thing.id))?.album.artists[0]?.id;
+  if (thing?.kind === 'song') return (await scope.songs.get(thing.id as SongId))?.artists?.[0]?.id;
+  if (thing?.kind === 'album') return (await scope.library.album(thing.id))?.album.artists[0]?.id;
   return thing?.kind === 'artist' ? thing.id : undefined;
 }
 
 /** As in the web app, these are the artists of the songs that are most like one of this artist's songs. */
 async function similarArtists(call: Call, id: string, count: number): Promise<ArtistJson[]> {
-  const { catalog, library, suggestions } = await call.peer.session();
+  const { catalog, suggestions } = await call.peer.session();
+  const { library, limit } = call.scope;
   const [seed] = (await (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs.toArray()) ?? [];
   if (seed === undefined || count === 0) return [];
 
@@ -44,7 +45,7 @@ async function similarArtists(call: Call, id: string, count: number): Promise<Ar
 
   const all = await catalog.library();
   const artists = [...ids].flatMap((other) => all.artist(other) ?? []);
-  return artists.slice(0, count).map((artist) => toArtistJson(artist, all, call.scope.limit));
+  return artists.slice(0, count).map((artist) => toArtistJson(artist, all, limit));
 }
 
 /** Navic requires all three addresses, so an artist without a picture gets one that shows a cover or the placeholder. */
@@ -61,7 +62,7 @@ async function imageUrls(call: Call, artist: ArtistJson | undefined): Promise<Co
 async function artistInfo(call: Call): Promise<Content> {
   const count = call.parameters.maybeWhole('count') ?? SIMILAR_ARTISTS;
   const id = await artistIdIn(call);
-  const page = id === undefined ? null : await (await call.peer.session()).library.artist(id);
+  const page = id === undefined ? null : await call.scope.library.artist(id);
   const images = await imageUrls(call, page?.artist);
   if (page === null) return { ...images, similarArtist: [] };
 
@@ -75,10 +76,10 @@ async function artistInfo(call: Call): Promise<Content> {
 
 /** The protocol also accepts the id of one of the album's songs. */
 async function albumInfo(call: Call): Promise<Content> {
-  const { peer, parameters } = call;
+  const { scope, parameters } = call;
   const thing = parseSubsonicId(await exampleIdOf(call, parameters.text('id')));
-  const id = thing?.kind === 'song' ? (await peer.songs.get(thing.id as SongId))?.albumId : thing?.id;
-  const page = id?.startsWith('al-') ? await (await peer.session()).library.album(id) : null;
+  const id = thing?.kind === 'song' ? (await scope.songs.get(thing.id as SongId))?.albumId : thing?.id;
+  const page = id?.startsWith('al-') ? await scope.library.album(id) : null;
   return { albumInfo: { musicBrainzId: page?.album.musicBrainzId } };
 }
 

@@ -3,8 +3,10 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
+import { toArtistJson } from '../../library/album-json.ts';
 import type { AlbumQuery, FoundAlbums, Page } from '../../library/browse.ts';
-import { type LibraryScope, within } from '../../library/libraries.ts';
+import { within } from '../../library/libraries.ts';
+import { songWithin } from '../../library/scope.ts';
 import { songsOfGenre } from '../../library/selections.ts';
 import { albumsWithOnly, hiddenTracks, Unwanted } from '../../library/unwanted.ts';
 import { songData } from '../shared.ts';
@@ -91,47 +93,30 @@ const listOf =
     return { [name]: { album: await albumEntries(call, albums, form) } };
   };
 
-interface Starred {
-  readonly songs: readonly SongId[];
-  readonly artists: readonly string[];
-}
-
-async function starredWithin(call: Call, starred: Starred, libraries: LibraryScope | undefined): Promise<Starred> {
-  if (libraries === undefined) return starred;
-  const library = await (await call.peer.session()).catalog.library();
-  const covers = within(library, libraries);
-  const tracksOf = (song: SongId) => library.recordings.tracksOf(song).flatMap((id) => library.song(id) ?? []);
-  return {
-    songs: starred.songs.filter((song) => tracksOf(song).some(covers.track)),
-    artists: starred.artists.filter((id) => [library.artist(id) ?? []].flat().some(covers.artist)),
-  };
-}
-
 const starredAs =
   (name: string, form: AlbumForm): Endpoint =>
   async (call) => {
     const { peer, who, scope } = call;
-    const { albums, ...starred } = await songData(peer, ({ stars }) => ({
+    const { songs, albums, artists } = await songData(peer, ({ stars }) => ({
       songs: stars.of(who.profile).map(({ song }) => song),
       albums: stars.albumsOf(who.profile).map(({ id }) => id),
       artists: stars.artistsOf(who.profile).map(({ id }) => id),
     }));
-    const { songs, artists } = await starredWithin(call, starred, scope.listed);
 
-    const { library } = scope;
-    const [foundAlbums, foundArtists] = await Promise.all([
-      library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
-      Promise.all(artists.map((id) => library.artist(id))),
-    ]);
+    const library = await (await peer.session()).catalog.library();
+    const { listed } = scope;
+    const listedArtists = artists
+      .flatMap((id) => library.artist(id) ?? [])
+      .filter(within(library, listed).artist)
+      .map((artist) => toArtistJson(artist, library, listed));
+    const listedSongs = songs.flatMap((id) => songWithin(library, listed, id) ?? []);
+    const found = await scope.library.albumsByIds(albums, { limit: albums.length, offset: 0 });
 
     return {
       [name]: {
-        artist: await toSubsonicArtists(
-          call,
-          foundArtists.flatMap((found) => found?.artist ?? []),
-        ),
-        album: await albumEntries(call, foundAlbums.albums, form),
-        song: await songEntriesOf(call, songs),
+        artist: await toSubsonicArtists(call, listedArtists),
+        album: await albumEntries(call, found.albums, form),
+        song: await songEntriesOf(call, listedSongs),
       },
     };
   };

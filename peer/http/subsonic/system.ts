@@ -49,10 +49,12 @@ async function getUser(call: Call): Promise<{ readonly user: object }> {
   return { user: await userNamed(username, call) };
 }
 
-const scanStatus: Endpoints[string] = async ({ peer }) => {
+const scanStatus: Endpoints[string] = async ({ peer, scope }) => {
   const scanning = await peer.requestedScans.isScanning();
-  const { catalog } = await peer.status({ copies: false });
-  return { scanStatus: { scanning, count: catalog.songs } };
+  const count = scope.limit
+    ? (await scope.songs.search('', { limit: 1, offset: 0 })).total
+    : (await peer.status({ copies: false })).catalog.songs;
+  return { scanStatus: { scanning, count } };
 };
 
 export const system: Endpoints = {

@@ -2,12 +2,12 @@
 // what it has counted, so it is replaced when the tree or the library changes.
 import type { FolderJson, FolderPageJson } from '../../../lib/api/tree.ts';
 import { atOnce, type Steps, visiting } from '../../../lib/async/in-turns.ts';
+import { BOOKS, MUSIC } from '../../../lib/music/libraries.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
-import { type LibraryScope, within } from '../libraries.ts';
+import { type LibraryScope, tracksApart, within } from '../libraries.ts';
 import type { Directories, Directory } from './directories.ts';
-import type { PieceStore } from './piece.ts';
+import type { Piece, PieceStore } from './piece.ts';
 
 const FOLDERS_PER_STEP = 1_024;
 
@@ -19,7 +19,6 @@ export class FolderView {
   readonly #totals = new Map<Directory, number>();
   #allDirectories: readonly Directory[] | undefined;
   #isCovered: ((track: LibrarySong) => boolean) | undefined;
-  #artistsOutside: ReadonlySet<string> | undefined;
 
   constructor(directories: Directories, { library, store, scope }: Pick<FolderView, 'library' | 'store' | 'scope'>) {
     this.#directories = directories;
@@ -59,6 +58,20 @@ export class FolderView {
     return this.#isCovered(this.library.glanceAtRow(row));
   }
 
+  /** Whether a track is in the view's libraries through the directory of one of these pieces. A copy of a named
+   *  library's song may lie in any other folder, whose name must not get out that way. */
+  coversIn(pieces: readonly Piece[] | undefined, row: number): boolean {
+    if (!this.covers(row)) return false;
+    const ids = this.scope?.ids;
+    if (!ids) return true;
+
+    for (const { library } of pieces ?? []) {
+      if (ids.includes(library ?? MUSIC)) return true;
+      if (library === undefined && tracksApart(this.library).get(row)?.includes(BOOKS)) return true;
+    }
+    return false;
+  }
+
   /** The number of tracks in a folder and below it. */
   totalOf(directory: Directory): number {
     if (!this.scope || directory.total === 0) return directory.total;
@@ -75,7 +88,7 @@ export class FolderView {
       if (totals.has(each)) return;
       let total = 0;
       for (const child of each.children ?? []) total += totals.get(child) ?? 0;
-      for (const row of each.rows) if (this.covers(row)) total += 1;
+      for (const row of each.rows) if (this.coversIn(each.pieces, row)) total += 1;
       totals.set(each, total);
     });
   }
@@ -84,8 +97,8 @@ export class FolderView {
     return children.filter((child) => this.totalOf(child) > 0);
   }
 
-  rowsIn({ rows }: Directory): readonly number[] {
-    return this.scope ? rows.filter((row) => this.covers(row)) : rows;
+  rowsIn({ rows, pieces }: Directory): readonly number[] {
+    return this.scope ? rows.filter((row) => this.coversIn(pieces, row)) : rows;
   }
 
   /** A folder's own tracks, and then those of each subfolder. A track that is in several is listed once. */
@@ -111,25 +124,11 @@ export class FolderView {
   /** The first track in a folder or below it. */
   firstTrackOf(directory: Directory): LibrarySong | undefined {
     for (let at: Directory | undefined = directory; at; at = at.children?.find((child) => this.totalOf(child) > 0)) {
-      const row = at.rows.find((each) => this.covers(each));
+      const { rows, pieces } = at;
+      const row = rows.find((each) => this.coversIn(pieces, each));
       if (row !== undefined) return this.library.glanceAtRow(row);
     }
     return undefined;
-  }
-
-  /** The ids of the artists whose albums or other songs have a track that is in no shown folder. */
-  get artistsOutside(): ReadonlySet<string> {
-    if (this.#artistsOutside) return this.#artistsOutside;
-
-    const shown = new Set(this.rowsBelow(this.top));
-    const ids = new Set<string>();
-    for (const row of this.library.rowsWhere((track) => !shown.has(track.row) && this.covers(track.row))) {
-      const track = this.library.glanceAtRow(row);
-      const credits = track.album ? track.albumArtists : track.artists.slice(0, 1);
-      for (const { of } of credits) ids.add(of.id);
-      if (credits.length === 0) ids.add(track.album?.of.mainArtist?.id ?? NO_ARTIST);
-    }
-    return (this.#artistsOutside = ids);
   }
 
   parentsOf({ parent }: Directory): FolderPageJson['parents'] {

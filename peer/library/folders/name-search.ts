@@ -89,7 +89,8 @@ export async function findByFileName(
   const { library, store } = view;
   const wanted = wantedIn(words);
   const matches = ({ own, tags }: NameWords): boolean => hasWords(own, () => tags, wanted);
-  const isWanted = (row: number): boolean => view.covers(row) && !isFoundAlready(library.glanceAtRow(row));
+  const isWanted = (piece: Piece, row: number): boolean =>
+    view.coversIn([piece], row) && !isFoundAlready(library.glanceAtRow(row));
 
   const candidates: Piece[] = [];
   for (const { pieces = [] } of view.allDirectories)
@@ -104,7 +105,7 @@ export async function findByFileName(
     piece.words ??= combine(named);
 
     for (const { row } of named.filter(matches).sort((a, b) => compareNames(a.name, b.name)))
-      if (isWanted(row) && rows.add(row).size === limit) return [...rows];
+      if (isWanted(piece, row) && rows.add(row).size === limit) return [...rows];
   }
   return [...rows];
 }

@@ -11,6 +11,8 @@ import { readable } from '../../user-data/base/merge.ts';
 export interface Piece {
   readonly origin: PeerId;
   readonly key: string;
+  /** The id of the named library that its directory is in, if any. */
+  readonly library: number | undefined;
   /** The first bytes of each file's audio id, with a character for each byte. */
   readonly audioStarts: string;
   /** Changes with the register's value. */
@@ -40,12 +42,13 @@ const PIECES_PER_READ = 32;
 
 const startOf = (audio: SongId): string => audio.slice(0, 2 * START_BYTES);
 
-export const pieceOf = ({ origin, key }: RegisterId, { path, files }: ShownFolder): Piece => ({
+export const pieceOf = ({ origin, key }: RegisterId, { path, files, library }: ShownFolder): Piece => ({
   origin,
   // A copy frees the database's row, which the key is a slice of.
   key: Buffer.from(key).toString(),
+  library,
   audioStarts: Buffer.from(files.map(({ song }) => startOf(song)).join(''), 'hex').toString('latin1'),
-  checksum: hashOf([path, ...files.map(({ name, file }) => name + file)].join('/')),
+  checksum: hashOf([path, ...files.map(({ name, file }) => name + file)].join('/') + (library ?? '')),
   words: undefined,
 });
 

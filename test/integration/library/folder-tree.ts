@@ -130,17 +130,20 @@ t.test('shown folders', async (t) => {
       return paths.map((path) => `${title ?? name}/${path}`);
     }
     async function walkIndex(musicFolderId?: number): Promise<string[]> {
-      const { index = [], child = [] } = (await client.getIndexes({ musicFolderId })).indexes;
-      const paths = titlesOf(child);
+      const { index = [] } = (await client.getIndexes({ musicFolderId })).indexes;
+      const paths: string[] = [];
       for (const folder of index.flatMap(({ artist }: any) => artist))
         paths.push(...(await walk(folder, String(musicFolderId ?? 0))));
       return paths;
     }
 
     const duck = 'Bootlegs/Children/Duck';
-    const all = ['Loose', 'Ada/Sea/Tide', 'Bootlegs/1978/Opener', 'Bootlegs/1978/Encore', duck, 'Zoo & <more>/Lion'];
+    const loose = 'Other songs/Loose';
+    const all = ['Ada/Sea/Tide', 'Bootlegs/1978/Opener', 'Bootlegs/1978/Encore', duck, loose, 'Zoo & <more>/Lion'];
     t.strictSame(await walkIndex(), all);
-    t.strictSame((await walk({ id: '0', name: '' }, '')).sort(), all.map((path) => `/${path}`).sort());
+    t.strictSame(titlesOf((await indexes()).child), ['Loose']);
+    const fromTop = all.map((path) => (path === loose ? '/Loose' : `/${path}`));
+    t.strictSame((await walk({ id: '0', name: '' }, '')).sort(), fromTop.sort());
 
     const byName: Record<string, string[]> = {};
     for (const { id, name = '' } of (await client.getMusicFolders()).musicFolders.musicFolder ?? []) {

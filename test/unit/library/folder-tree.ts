@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { inTurns } from '../../../lib/async/in-turns.ts';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
-import { libraryIdOf, MUSIC } from '../../../lib/music/libraries.ts';
+import { BOOKS, libraryIdOf, MUSIC } from '../../../lib/music/libraries.ts';
 import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import {
   LIBRARY_FILES,
@@ -13,6 +13,7 @@ import {
 import { FORGET_VALUE, forgetKey } from '../../../lib/protocol/forget.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { FolderTree } from '../../../peer/library/folders/folder-tree.ts';
+import { musicOutside } from '../../../peer/library/folders/music-outside.ts';
 import { findByFileName, findFolders } from '../../../peer/library/folders/name-search.ts';
 import type { LibraryScope } from '../../../peer/library/libraries.ts';
 import type { Replica, ReplicaListener } from '../../../peer/replication/replica.ts';
@@ -57,9 +58,9 @@ function house(t: Test) {
   const partsOf = (path: string) => ({ directory: contentId(path).slice(0, 16), piece: '0' });
   const hold = (origin: PeerId, ...files: FileDescription[]): void =>
     files.forEach((each) => write(origin, descriptionKey(each), encodeHolding(each)));
-  function name(origin: PeerId, path: string, files: Files): void {
+  function name(origin: PeerId, path: string, files: Files, library?: number): void {
     const named = Object.entries(files).map(([name, { song, file }]) => ({ name, song, file }));
-    const value = SHOWN_FOLDER.encode({ path: path.split('/').filter(Boolean), files: named });
+    const value = SHOWN_FOLDER.encode({ path: path.split('/').filter(Boolean), files: named, library });
     write(origin, SHOWN_FOLDER_KEY.of(partsOf(path)), value);
   }
 
@@ -69,9 +70,9 @@ function house(t: Test) {
     write,
     hold,
     name,
-    show(origin: PeerId, path: string, files: Files): void {
+    show(origin: PeerId, path: string, files: Files, library?: number): void {
       hold(origin, ...Object.values(files));
-      name(origin, path, files);
+      name(origin, path, files, library);
     },
     hide: (origin: PeerId, path: string): void => write(origin, SHOWN_FOLDER_KEY.of(partsOf(path)), null),
     mark: (name: string, ...files: FileDescription[]): void =>
@@ -184,7 +185,8 @@ t.test('a view of some libraries lists only the folders that lead to their songs
   const { show, hold, mark, lines, tree } = house(t);
   const kids = { ids: [libraryIdOf('Kids')] };
   const duck = file('Duck', { album: 'Pond' });
-  show(DESK, 'Mixed', { a: duck, b: file('Blues') });
+  show(DESK, 'Mixed', { a: duck }, kids.ids[0]);
+  show(LAPTOP, 'Mixed', { b: file('Blues') });
   show(DESK, 'Jazz', { a: file('Swing', { track: 2 }) });
   hold(LAPTOP, file('Far', { artist: 'Kit', album: 'Sea' }), file('Loose', { artist: '', album: '' }));
   t.strictSame(await lines(kids), ['/ 0']);
@@ -192,8 +194,26 @@ t.test('a view of some libraries lists only the folders that lead to their songs
   mark('Kids', duck);
   t.strictSame(await lines(kids), ['/ 1', '/Mixed 1 Duck']);
   t.strictSame(await lines({ ids: [MUSIC] }), ['/ 2', '/Jazz 1 Swing', '/Mixed 1 Blues']);
-  t.strictSame((await tree.view()).artistsOutside, new Set([artistIdOf('Kit'), NO_ARTIST]));
-  t.strictSame((await tree.view(kids)).artistsOutside, new Set());
+  const listed = async (scope?: LibraryScope): Promise<boolean[]> => {
+    const outside = musicOutside(await tree.view(scope));
+    return [artistIdOf('Kit'), NO_ARTIST, artistIdOf(duck.tags.artist)].map((id) => outside.isListed(id));
+  };
+  t.strictSame(await listed(), [true, true, false]);
+  t.strictSame(await listed(kids), [false, false, false]);
+});
+
+t.test("a copy of a library's song doesn't bring its own folder or file name into that library", async (t) => {
+  const { show, mark, lines, tree } = house(t);
+  const kids = libraryIdOf('Kids');
+  const duck = file('Duck', { album: 'Pond' });
+  show(DESK, 'Children', { a: duck }, kids);
+  show(DESK, 'Party', { secret: duck });
+  mark('Kids', duck);
+
+  for (const ids of [[kids], [kids, BOOKS]]) t.strictSame(await lines({ ids }), ['/ 1', '/Children 1 Duck']);
+  t.strictSame(await lines({ ids: [kids, MUSIC] }), ['/ 2', '/Children 1 Duck', '/Party 1 Duck']);
+  const query = { words: 'secret', limit: 9, isFoundAlready: () => false };
+  t.strictSame(await findByFileName(await tree.view({ ids: [kids] }), query), []);
 });
 
 t.test('a search finds folders, and songs by the words that only their files have', async (t) => {

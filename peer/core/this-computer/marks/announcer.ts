@@ -141,7 +141,7 @@ export class FolderAnnouncer {
     const lastMatch = await lastMatchOf({
       store: session.store,
       self: session.replica.self,
-      name: 'own-folders',
+      name: 'own-folders-2',
       input: `${await files.revision()} ${JSON.stringify(marks)}`,
       isCompared: isMarkRegister,
     });

@@ -4,6 +4,7 @@ import { sep } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { EPOCH_BYTES, ID_BYTES } from '../../../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../../../lib/limits.ts';
+import { libraryIdOf } from '../../../../lib/music/libraries.ts';
 import {
   LIBRARY_FILES,
   LIBRARY_FILES_KEY,
@@ -66,6 +67,11 @@ function* piecesOf<File>(files: File[], packing: Packing<File>, piece = 0, split
   }
 }
 
+function libraryOf(directory: string, { libraries }: Marks): LibraryMark | undefined {
+  const marked = libraries.map(({ path }) => path);
+  return libraries[marked.indexOf(nearest(marked, directory) ?? '')];
+}
+
 function* shownRegisters(directory: string, songs: readonly SongFile[], marks: Marks): Generator<[string, Value]> {
   // A music folder inside another has its own switch.
   const root = nearest(marks.musicFolders, directory);
@@ -73,17 +79,18 @@ function* shownRegisters(directory: string, songs: readonly SongFile[], marks: M
 
   const path = directory.slice(root.length).split(sep).filter(Boolean).map(displayPath);
   const files = songs.map(({ name, song, file }) => ({ name: displayPath(name), song, file, hash: crc32(name) }));
+  const mark = libraryOf(directory, marks);
+  const library = mark && libraryIdOf(mark.name);
   const id = idOf('folder', directory, marks);
   const pieces = piecesOf(files, {
-    encode: (some) => SHOWN_FOLDER.encode({ path, files: some }),
+    encode: (some) => SHOWN_FOLDER.encode({ path, files: some, library }),
     hashOf: ({ hash }) => hash,
   });
   for (const [piece, value] of pieces) yield [SHOWN_FOLDER_KEY.of({ directory: id, piece }), value];
 }
 
 function* libraryRegisters(directory: string, songs: readonly SongFile[], marks: Marks): Generator<[string, Value]> {
-  const marked = marks.libraries.map(({ path }) => path);
-  const library = marks.libraries[marked.indexOf(nearest(marked, directory) ?? '')];
+  const library = libraryOf(directory, marks);
   if (!library) return;
 
   const files = [...new Map(songs.map((song) => [song.file, song])).values()];

@@ -1,8 +1,9 @@
 // Recognises the files that release 0.6 nested. While a backup was shared as music, that release backed it up into
 // itself again and again, until its files were too deep to be scanned and passed for deleted.
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join, posix, sep } from 'node:path';
 import type { IndexedSong } from '../../storage/backup-disk/entry.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
+import { DELETED } from '../../storage/backup-disk/layout.ts';
 import { hasBackupName, MUSIC } from '../../storage/disks/backup-root.ts';
 import { realpath } from '../../storage/gate/fs.ts';
 import { folderIdOf } from '../copies/names/own-names.ts';
@@ -25,6 +26,10 @@ export function unnest(path: string, step: string | undefined): string {
 
 export const repeatedStepIn = (path: string): string | undefined =>
   (REPEATED_BACKUP.exec(path) ?? REPEATED.exec(path))?.[1];
+
+/** Whether a path leads into a backup's Music folder, or into the Deleted folder beside it. */
+const isInBackup = (path: string, pathToMusic: string): boolean =>
+  path.startsWith(pathToMusic) || path.startsWith(`${posix.join(pathToMusic, '..', DELETED)}/`);
 
 export class Nesting {
   /** The path to a backup's Music from each folder that contains it, by the id that such a music folder has. */
@@ -52,7 +57,7 @@ export class Nesting {
 
   /** The prefix that each round added. @param twins the file's names, of which a deeper one may reveal the prefix */
   stepOf(name: FileName, twins: readonly FileName[] = [name]): string | undefined {
-    const known = this.#pathsToMusic.find(([id, path]) => id === name.folderId && name.path.startsWith(path));
+    const known = this.#pathsToMusic.find(([id, path]) => id === name.folderId && isInBackup(name.path, path));
     if (known) return withFolder({ ...name, path: known[1] }).path;
     // The disk may have been mounted elsewhere when it was nested, which gave the folder another id.
     return twins

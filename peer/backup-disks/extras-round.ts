@@ -209,8 +209,9 @@ export class ExtrasRound {
       const isReplaced = this.#saved.has(pathKeyOf(origin));
 
       if (!isInMusic(entry)) {
+        // An extra that becomes a sidecar during a catch-up moves to Deleted before the next one writes that sidecar.
+        if (fate === 'emptied' || (await this.#isSidecarNow(entry))) removed.push(entry);
         // An extra that left with its album also returns with it.
-        if (fate === 'emptied') removed.push(entry);
         else if (fate === 'present' && !isReplaced) changed.push({ ...entry, state: 'current', sinceMs: undefined });
         continue;
       }
@@ -235,7 +236,7 @@ export class ExtrasRound {
     const { backup } = this.#bench;
     this.#sidecarsByName ??= groupBy(backup.index.sidecars, ({ name }) => name);
     const sidecar = this.#sidecarsByName.get(entry.name)?.find(isInMusic);
-    return sidecar !== undefined && (await backup.isIntact({ ...entry, path: sidecar.path }));
+    return sidecar?.bytes === entry.bytes && (await backup.isIntact({ ...entry, path: sidecar.path }));
   }
 
   /** Another computer's extra may be the last copy, and so may one whose original can't be read. */

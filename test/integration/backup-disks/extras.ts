@@ -3,6 +3,7 @@ import { mkdir, readFile, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
+import { INCOMING } from '../../../storage/backup-disk/layout.ts';
 import { Gate } from '../../../storage/gate/gate.ts';
 import {
   bytesIn,
@@ -77,6 +78,27 @@ t.test('an extra follows renames and its album, and earlier versions move to Del
   await fill(laptop.music, { 'Reeds/.ndignore': '*.pdf\n' });
   await caughtUp(laptop);
   t.ok((await deletedOn(disk)).includes('Reeds/Fen/booklet.pdf'), 'an ignored one leaves Music');
+});
+
+t.test('an extra that becomes lyrics in the middle of a catch-up is stored once', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t, MUSIC);
+  const { perform } = Gate.prototype;
+  t.teardown(() => void (Gate.prototype.perform = perform));
+  // A catch-up writes a new song after comparing the songs, and before it turns to the extras.
+  Gate.prototype.perform = async function (call, thread) {
+    if (call.name === 'open' && String(call.args[0]).startsWith(onDisk(disk, INCOMING))) {
+      Gate.prototype.perform = perform;
+      await rename(join(laptop.music, 'Kites/4.flac'), join(laptop.music, 'Kites/notes.flac'));
+      await laptop.peer.core.folders.rescan();
+    }
+    return perform.call(this, call, thread);
+  };
+
+  await fill(laptop.music, { 'loose.flac': songOn('Loose', 5) });
+  await caughtUp(laptop);
+  t.hasProp(await musicOn(disk), 'Kites/notes.flac');
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+  t.strictSame(await deletedOn(disk), []);
 });
 
 t.test("a deleted album's extras leave with it, return with it, and go when the trash is emptied", async (t) => {

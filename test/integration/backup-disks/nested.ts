@@ -1,6 +1,6 @@
 // Release 0.6 nests the files of a backup that is shared as music, and the computer is then updated.
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import t from 'tap';
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
 import { caughtUp, fill, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
@@ -12,6 +12,15 @@ import { until } from '../../lab/until.ts';
 
 /** A deep album reaches the scanner's limit in a few rounds. */
 const ALBUM = [...'abcdefghijklmnopqrstuvwxyz'].join('/');
+
+/** Release 0.6 scans this many levels of folders. */
+const DEPTH_MAX = 32;
+
+/** Whether release 0.6 finds a file in a shared folder. Both paths are relative to the backup's root. */
+function isScanned(path: string, shared: string): boolean {
+  const folders = posix.relative(shared, path).split('/').slice(0, -1);
+  return folders[0] !== '..' && folders.length <= DEPTH_MAX;
+}
 
 t.jobs = 2;
 for (const [shared, isEmptied] of [
@@ -38,6 +47,12 @@ for (const [shared, isEmptied] of [
     );
     await rm(join(old.music, 'a'), { recursive: true });
     await fill(old.music, { 'notes.txt': 'An empty folder would pass for an unplugged disk.' });
+    // The song also passes through the trash between two rounds, when a scan misses its file in the middle of a move.
+    await until(
+      'nesting has ended',
+      () => new IndexFile(onDisk(disk)).read(),
+      (entries) => !entries.some(({ path }) => isScanned(path, shared)),
+    );
     await until(
       'the song is in the trash',
       () => old.api.get('trash'),

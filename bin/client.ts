@@ -23,6 +23,7 @@ import type { FoundNamesJson, SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { isUnknownRequest } from '../lib/api/unknown-request.ts';
+import type { Explanation } from '../lib/error-reasons.ts';
 import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
 import { systemClock } from '../lib/time.ts';
 import { type Running, RUNNING_FILE, STARTING_FILE } from '../peer/core/running.ts';
@@ -266,6 +267,7 @@ export class Client {
     throw new PeerError(
       (error?.code as ErrorCode | undefined) ?? 'NOT_FOUND',
       message ?? `the request failed with HTTP status ${answer.statusCode}`,
+      { reason: error?.reason, values: error?.values } as Explanation,
     );
   }
 }

@@ -48,6 +48,7 @@ interface ReasonValues {
   cannotWrite: { folder: string; why: string };
   sharedByParent: { parent: string };
   sharedByLink: { link: string };
+  libraryInUse: { library: string; people: string };
   diskTooSmall: { needed: string; free: string };
   resetElsewhere: { computer: string };
   needsUpdate: { computers: string };

@@ -27,6 +27,7 @@ const all = [
   'loudness',
   'library/computer-filter',
   'library/folders',
+  'library/making-libraries',
   'library/merges',
   'library/store-titles',
   'web-app',

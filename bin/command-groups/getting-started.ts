@@ -88,6 +88,7 @@ function declareFolders(program: Command): void {
     .argument('<dir>', 'A music folder, or a folder inside one', filePath)
     .argument('[name...]', 'Name of the library')
     .option('--off', 'Make it an ordinary folder again')
+    .option('-y, --yes', "Don't ask before ending a library that someone is limited to")
     .option('--json', 'Output the folders as JSON')
     .addHelpText('after', examples('folders library ~/Music/Children Kids', 'folders library ~/Music/Children --off'))
     .action(async (dir, name, options) => (await import('../commands/folders.ts')).library(dir, name, all(options)));

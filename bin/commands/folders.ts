@@ -4,6 +4,7 @@ import type { FolderJson } from '../../lib/api/computer.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { confirmHomeFolder } from '../confirm-home.ts';
+import { confirm, wouldAsk } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { commandFor, runHere } from '../output/advice.ts';
@@ -130,7 +131,16 @@ export async function library(
     throw new PeerError('BAD_USAGE', 'give either a name for the library, such as Kids, or --off');
 
   const client = await Client.local(dataFolder(options));
-  const folders = await client.api('POST /api/folders/library', { body: { path, name } });
+  const save = (ask: boolean): Promise<readonly FolderJson[]> =>
+    client.api('POST /api/folders/library', { body: { path, name, ask } });
+  const folders = await save(wouldAsk({ yes: options.yes })).catch(async (error: unknown) => {
+    if (!(error instanceof PeerError) || error.reason !== 'libraryInUse') throw error;
+    const { library: ending, people } = error.values as { readonly library: string; readonly people: string };
+    const question = `Those who are limited to ${ending} will lose its songs: ${people}. End this library?`;
+    await confirm(printable(question), { yes: options.yes });
+    return save(false);
+  });
+
   if (options.json) return print(JSON.stringify(folders));
   print(printable(name === null ? `${path} is no longer a library.` : `${path} is now in the library ${name}.`));
 }

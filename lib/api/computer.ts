@@ -171,7 +171,15 @@ export const computerRoutes = {
     summary: 'Make a music folder, or a folder inside one, part of the library with this name. Null undoes that.',
     audience: 'machine',
     scope: 'none',
-    body: input({ path: diskPath, name: orNull(string({ maxLength: 4 * LIBRARY_NAME_CHARACTERS_MAX })) }),
+    body: input(
+      { path: diskPath, name: orNull(string({ maxLength: 4 * LIBRARY_NAME_CHARACTERS_MAX })) },
+      {
+        ask: {
+          ...flag,
+          description: 'Fail with the reason `libraryInUse` rather than end a library that a limit names',
+        },
+      },
+    ),
     response: FoldersSchema,
   },
   'GET /api/folders/lost': {

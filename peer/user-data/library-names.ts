@@ -71,6 +71,9 @@ export const libraryNames = defineKind({
       all: (): string[] => [...all().values()].flatMap((one) => nameInUse(one) ?? one.name ?? []).sort(),
       /** The libraries that only a backup, a forgotten computer or a lost folder had. */
       missing: (): string[] => missing().sort(),
+      /** The computers that have a folder in a library. */
+      computersWith: (name: string): PeerId[] =>
+        [...(all().get(keyOf(name))?.computers.keys() ?? [])].filter((one) => !writer.forgottenComputers.includes(one)),
       /** Also true of a library that was removed or dismissed. */
       wasEverKnown: (name: string): boolean => all().has(keyOf(name)),
       dismissMissing: (): Promise<Acknowledgement> => writer.write(missing().map(keyOf).map(deletion)),

@@ -27,7 +27,13 @@ appTest('a folder is shown and hidden, and one inside it becomes a library and s
   await press('Save');
   t.strictSame(...(await eventually(() => librarySizesIn(store), { Kids: 1 })));
 
+  await peer.core.people(({ privacy, profiles }) => privacy.limitToLibraries(profiles.named('Ben'), ['Kids']));
+  watch.expect(/status of 400/);
   await press(/^Undo library/);
+  const question = page.getByRole('dialog', { name: 'End this library?' });
+  await question.getByText('Those who are limited to Kids will lose its songs: Ben.').waitFor();
+  t.strictSame(await librarySizesIn(store), { Kids: 1 });
+  await question.getByRole('button', { name: 'Undo library' }).click();
   t.strictSame(...(await eventually(() => librarySizesIn(store), {})));
   await page.getByRole('switch', { ...names, checked: true }).click();
   t.strictSame(...(await eventually(() => shownPathsIn(store), [])));

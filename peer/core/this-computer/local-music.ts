@@ -78,6 +78,9 @@ export interface OwnMusicOptions {
  *  @param folders those in which files may have changed; undefined means any folder */
 type LookListener = (folders: ReadonlySet<string> | undefined) => void;
 
+/** @param isNewSong whether the house has never had the audio that the path now holds */
+type FileListener = (change: ScanChange, isNewSong: boolean) => void;
+
 export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
   readonly linkedFiles: LinkedFiles;
@@ -100,6 +103,7 @@ export class OwnMusic implements MachineMusic {
   readonly #scanner: Scanner;
   readonly #announcer: FileAnnouncer;
   readonly #lookListeners: LookListener[] = [];
+  readonly #fileListeners: FileListener[] = [];
   readonly #pathsBeingChecked = new Set<string>();
   readonly #completion: ScanCompletion;
   readonly #announcements = new SerialQueue();
@@ -286,6 +290,11 @@ export class OwnMusic implements MachineMusic {
   /** Calls the listener whenever the scanner checks the music folders, or one becomes readable or unreadable. */
   onLook(listener: LookListener): void {
     this.#lookListeners.push(listener);
+  }
+
+  /** Calls the listener for each song's file that the scanner finds, changes, moves or loses. */
+  onFileChange(listener: FileListener): void {
+    this.#fileListeners.push(listener);
   }
 
   #emitLook(folders: ReadonlySet<string> | undefined): void {
@@ -532,7 +541,11 @@ export class OwnMusic implements MachineMusic {
   }
 
   async #announceChange(change: ScanChange): Promise<void> {
-    const { ownRegisters, unreadable } = await this.#options.session();
+    const { catalog, ownRegisters, unreadable } = await this.#options.session();
+    const found = change.before ? undefined : change.after?.description;
+    const isNewSong = found ? catalog.audiosOf(found.payload).length === 0 : false;
+    for (const listener of this.#fileListeners) listener(change, isNewSong);
+
     await this.#announcer.announce(change, ownRegisters);
     unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));
   }

@@ -26,7 +26,7 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
   },
 
   'POST /api/folders/library': async ({ core, body }) => {
-    await core.marks.setLibrary(body.path, body.name);
+    await core.marks.setLibrary(body.path, body.name, { ask: body.ask });
     return core.folders.list();
   },
 

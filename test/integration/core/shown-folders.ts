@@ -123,8 +123,8 @@ t.test('bad input is refused, and renaming, moving and retagging keep likes and 
 
   const missing = async () => (await api.get('status')).missingLibraries;
   for (const [from, to, expected] of [
-    [small, `${small}er`, ['Kids']],
-    [`${small}er`, small, undefined],
+    [small, `${music}-outside`, ['Kids']],
+    [`${music}-outside`, small, undefined],
   ] as const) {
     await rename(from, to);
     await api.post('folders/rescan', {});

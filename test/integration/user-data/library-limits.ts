@@ -4,10 +4,12 @@ import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { carryOut, quickly } from '../../fixtures/command.ts';
+import { type Computer, computer } from '../../fixtures/computer.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { writeLibraries } from '../../fixtures/music/libraries.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
 import { PASSWORD, privateHouse } from '../../fixtures/private-house.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home, networkNamed } from '../../fixtures/whole-peer.ts';
 
 const where = await home(t);
@@ -46,6 +48,37 @@ t.test('only an owner sets and lifts a limit, and only to libraries that exist',
   t.match(await limitOn(peer, 'Ben'), { libraries: null });
 });
 
+t.test('ending a library asks first if someone is limited to it, and no other folder has it', async (t) => {
+  const answer = (input: string, folder: string, ...words: string[]) => {
+    const args = ['folders', 'library', join(where.music, folder), ...words, '--data', where.data];
+    return carryOut({ args, input: `${input}\n`, isTerminal: true });
+  };
+  const libraries = () => peer.core.people(({ libraryNames }) => libraryNames.all());
+  const QUESTION = /limited to Kids will lose its songs: Ben\./;
+  await limit(nora, 'Ben', ['Kids', 'Books']);
+
+  t.match((await answer('n', 'Children', '--off')).stderr, QUESTION);
+  t.match((await answer('n', 'Children', 'Toddlers')).stderr, QUESTION, 'another name ends it too');
+  t.strictSame(await libraries(), ['Kids']);
+
+  for (const words of [
+    ['Rock', 'Demos'],
+    ['Rock', 'KIDS'],
+    ['Rock', '--off'],
+    ['Children', 'Kids'],
+  ] as const)
+    t.match(await answer('n', words[0], words[1]), { code: 0 }, words.join(' '));
+
+  for (const [input, ...words] of [
+    ['y', '--off'],
+    ['n', '--off', '--yes'],
+  ] as const) {
+    await answer(input, 'Children', ...words);
+    t.strictSame(await libraries(), []);
+    await answer('n', 'Children', 'Kids');
+  }
+});
+
 t.test('after a restore elsewhere, status names the library until it is set', async (t) => {
   await limit(nora, 'Ben', ['Kids']);
   await quickly('folders', 'library', join(where.music, 'Rock'), 'Demos', '--data', where.data);
@@ -73,4 +106,18 @@ t.test('a limit survives a rename and moves, and its person can lift it in an op
   t.match(await limitOn(other, 'Benny'), { libraries: ['Kids'] });
   t.equal(await limit(new Caller(other), 'Benny'), 200);
   t.match(await limitOn(other, 'Benny'), { libraries: null });
+});
+
+t.test("undoing a library doesn't ask while another computer has a folder in it", async (t) => {
+  const desk = await computer(t, 'desk', undefined, { network: networkNamed('two-folders') });
+  const laptop = await computer(t, 'laptop', undefined, { network: networkNamed('two-folders') });
+  const set = ({ api, music }: Computer, name: string | null) =>
+    api.post('folders/library', { path: music, name, ask: true });
+  for (const one of [desk, laptop]) await set(one, 'Kids');
+  await desk.peer.core.people(({ privacy, profiles }) => privacy.limitToLibraries(profiles.named('Mia'), ['Kids']));
+  await settled(desk, laptop);
+
+  await set(laptop, null);
+  await settled(desk, laptop);
+  await t.rejects(set(desk, null), /lose its songs: Mia/);
 });

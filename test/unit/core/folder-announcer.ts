@@ -31,7 +31,13 @@ async function announcing(t: Test, chosen: Partial<Marks>) {
 
   let marks: Marks = { musicFolders: [ROOT], shown: [], libraries: [], secret: 'secret', ...chosen };
   const session = { store, replica, tasks, trouble: () => (error: unknown) => void t.error(error) };
-  const announcer = new FolderAnnouncer({ session, files, clock: systemClock, marks: async () => marks });
+  const announcer = new FolderAnnouncer({
+    session,
+    files,
+    clock: systemClock,
+    marks: async () => marks,
+    mayBeMoving: async () => false,
+  });
   files.onChange((_, paths) => announcer.filesChanged(paths));
   await announcer.update();
   let writes = 0;
@@ -53,7 +59,9 @@ async function announcing(t: Test, chosen: Partial<Marks>) {
     );
   const remove = (path: string) => counting(() => files.write([{ path: at(path) }]));
   const mark = (changed: Partial<Marks>) => counting(() => ((marks = { ...marks, ...changed }), announcer.update()));
-  return { database, store, replica, files, put, remove, mark };
+  const setLibraries = (libraries: Marks['libraries']) =>
+    counting(() => ((marks = { ...marks, libraries }), announcer.updateLibraries()));
+  return { database, store, replica, files, put, remove, mark, setLibraries };
 }
 
 t.test('only songs below a shown music folder are announced, by their displayed names', async (t) => {
@@ -102,6 +110,41 @@ t.test('the nearest library wins, and announces no names', async (t) => {
 
   await remove('Small/Snow/Bells/c.mp3');
   t.strictSame(await librarySizesIn(store), { Kids: 2 });
+});
+
+t.test('making or undoing a library reads only its own files and registers', async (t) => {
+  const large = { path: at('Large'), name: 'Large' };
+  const { store, files, put, mark, setLibraries } = await announcing(t, { shown: [ROOT], libraries: [large] });
+  await put(['Small/a.mp3', 'Small/Snow/b.mp3', ...Array.from({ length: 50 }, (_, i) => `Large/${i}/a.mp3`)]);
+
+  const read = { files: 0, registers: 0 };
+  const songsIn = files.songsIn.bind(files);
+  files.songsIn = async function* (folder, depth) {
+    for await (const found of songsIn(folder, depth)) {
+      read.files += found[1].length;
+      yield found;
+    }
+  };
+  const registers = store.registers.bind(store);
+  store.registers = async function* (prefix) {
+    for await (const found of registers(prefix)) {
+      read.registers += found.length;
+      yield found;
+    }
+  };
+  const costOf = async (libraries: Marks['libraries']): Promise<object> => {
+    Object.assign(read, { files: 0, registers: 0 });
+    const writes = await setLibraries([large, ...libraries]);
+    return { ...read, writes };
+  };
+
+  const kids = { path: at('Small'), name: 'Kids' };
+  const snow = { path: at('Small/Snow'), name: 'Snow' };
+  t.strictSame(await costOf([kids]), { files: 2, registers: 0, writes: 2 });
+  t.strictSame(await costOf([kids, snow]), { files: 1, registers: 1, writes: 1 });
+  t.strictSame(await costOf([snow]), { files: 2, registers: 2, writes: 1 });
+  t.strictSame(await librarySizesIn(store), { Large: 50, Snow: 1 });
+  t.equal(await mark({}), 0, 'a full comparison agrees');
 });
 
 t.test('folders stay shown only in the house that they were shown to', async (t) => {

@@ -11,6 +11,7 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   sharedByLink: ({ link }) => `The link ${link} still shares this folder. Delete the link to stop that.`,
   notInMusicFolder: 'Choose one of this computer’s music folders, or a folder inside one.',
   builtInLibrary: 'Music and Books are built in. Choose another name.',
+  libraryInUse: ({ library, people }) => `Those who are limited to ${library} will lose its songs: ${people}.`,
   notFolder: 'That isn’t a folder. Choose a folder instead of a file.',
   dataFolder: 'spotify-peer keeps its own data there. Choose a folder somewhere else.',
   wholeHome: 'That would share your whole home folder. Choose a folder inside it.',

@@ -137,5 +137,6 @@ export const folders = {
   libraryNameMore: 'Everyone in your house sees this name. Folders with the same name form one library.',
   saveLibrary: 'Save',
   undoLibrary: 'Undo library',
+  endLibrary: 'End this library?',
   forUploads: 'Music folder for uploads',
 };

@@ -10,6 +10,7 @@ export const errorReasons: Texts['errorReasons'] = {
   sharedByLink: ({ link }) => `El enlace ${link} sigue compartiendo esta carpeta. Bórralo para evitarlo.`,
   notInMusicFolder: 'Elige una carpeta de música de este ordenador, o una carpeta que esté dentro de ella.',
   builtInLibrary: 'Música y Libros ya existen. Elige otro nombre.',
+  libraryInUse: ({ library, people }) => `Quienes tienen el límite de ${library} perderán sus canciones: ${people}.`,
   notFolder: 'Eso no es una carpeta. Elige una carpeta en vez de un archivo.',
   dataFolder: 'spotify-peer guarda ahí sus propios datos. Elige una carpeta en otro lugar.',
   wholeHome: 'Se compartiría toda tu carpeta personal. Elige una carpeta dentro de ella.',

@@ -143,5 +143,6 @@ export const folders: Texts['folders'] = {
   libraryNameMore: 'Todos en tu casa verán este nombre. Las carpetas con el mismo nombre forman una sola biblioteca.',
   saveLibrary: 'Guardar',
   undoLibrary: 'Deshacer biblioteca',
+  endLibrary: '¿Deshacer esta biblioteca?',
   forUploads: 'Carpeta de música para subidas',
 };

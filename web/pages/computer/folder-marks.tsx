@@ -3,17 +3,29 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { FolderJson } from '../../../lib/api/computer.ts';
 import { LIBRARY_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { apiHere } from '../../api/client.ts';
+import { ApiError, apiHere } from '../../api/client.ts';
 import { useQueryHere } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
+import { errorMessage } from '../../components/error-message.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { folders as words, settings } from '../../locales/later-texts.ts';
 import { pickFolder } from '../../widgets/setup/folder-picker.tsx';
 
-const setLibrary = (path: string, name: string | null): Promise<unknown> =>
-  apiHere('POST /api/folders/library', { body: { path, name } });
+/** Closes the open sheet, or replaces it with a question if someone would lose their library. */
+async function setLibrary(path: string, name: string | null): Promise<void> {
+  const save = (ask: boolean): Promise<unknown> => apiHere('POST /api/folders/library', { body: { path, name, ask } });
+  try {
+    await save(true);
+    if (name !== null) closeSheet();
+  } catch (error) {
+    if (!(error instanceof ApiError && error.reason === 'libraryInUse')) throw error;
+    const action = name === null ? words.undoLibrary : words.saveLibrary;
+    askToConfirm({ title: words.endLibrary, text: errorMessage(error), action, act: () => save(false) });
+  }
+}
 
 export const showSwitch = ({ path, label, isShown = false }: FolderJson): VNode => (
   <Switch
@@ -28,13 +40,13 @@ export const showSwitch = ({ path, label, isShown = false }: FolderJson): VNode 
 function NameSheet({ path }: { readonly path: string }): VNode {
   const name = useSignal('');
   const { isBusy, attempt, fault } = useAttempt();
-  const submit = async (event: Event): Promise<void> => {
+  const submit = (event: Event): void => {
     event.preventDefault();
-    if (await attempt(() => setLibrary(path, name.value))) closeSheet();
+    void attempt(() => setLibrary(path, name.value));
   };
   return (
     <Sheet title={words.makeLibrary} onClose={closeSheet}>
-      <form class="library-form" onSubmit={(event) => void submit(event)}>
+      <form class="library-form" onSubmit={submit}>
         <p>{words.libraryNameMore}</p>
         <label class="field">
           <input

@@ -1,22 +1,24 @@
 // Keeps this computer's registers for shown folders and libraries equal to its file store and its marks. After a scan's
-// changes it compares only their directories. After anything else it compares everything, which without marks means
-// finding that there are no such registers.
+// changes it compares only their directories, and after a change to a library only its folder. After anything else it
+// compares everything, which without marks means finding that there are no such registers.
 import { dirname } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Task } from '../../../../lib/async/task.ts';
+import { isDeepStrictEqual } from 'node:util';
 import { contentId } from '../../../../lib/ids.ts';
-import { LIBRARY_FILES_KEY, SHOWN_FOLDER_KEY } from '../../../../lib/protocol/folder-registers.ts';
+import { LIBRARY_FILES, LIBRARY_FILES_KEY, SHOWN_FOLDER_KEY } from '../../../../lib/protocol/folder-registers.ts';
 import { forgetKey } from '../../../../lib/protocol/forget.ts';
 import type { Operation, Value } from '../../../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../../../lib/time.ts';
-import type { FileStore, SongFile } from '../../../../storage/file-store.ts';
+import type { FileStore } from '../../../../storage/file-store.ts';
 import { isBelow } from '../../../../storage/scanner/folders/is-below.ts';
 import { lastMatchOf } from '../../../replication/last-match.ts';
 import type { Change } from '../../../replication/transaction.ts';
 import type { Session } from '../../session/session.ts';
-import { isAtOrBelow, type Marks, prefixesOf, registersOf } from './directory-registers.ts';
+import { libraryPrefixOf, libraryRegisters, type Marks, prefixesOf, registersOf } from './directory-registers.ts';
 
-const PREFIXES = [SHOWN_FOLDER_KEY.prefix({}), LIBRARY_FILES_KEY.prefix({})];
+const LIBRARY_PREFIX = LIBRARY_FILES_KEY.prefix({});
+const PREFIXES = [SHOWN_FOLDER_KEY.prefix({}), LIBRARY_PREFIX];
 const isMarkRegister = (key: string): boolean => PREFIXES.some((prefix) => key.startsWith(prefix));
 /** An album that is being copied in is announced in a few writes, rather than in one for each file. */
 const DELAY_MS: Millis = 250;
@@ -29,9 +31,25 @@ export interface AnnouncerOptions {
   readonly files: Pick<FileStore, 'revision' | 'songsIn'>;
   readonly clock: Pick<Clock, 'now'>;
   readonly marks: () => Promise<Marks>;
+  /** Whether the library at this path has to keep its registers for now. See library-follower.ts. */
+  readonly mayBeMoving: (path: string) => Promise<boolean>;
 }
 
 const markedFolders = ({ shown, libraries }: Marks): string[] => [...shown, ...libraries.map(({ path }) => path)];
+
+const outermost = (folders: readonly string[]): string[] =>
+  [...new Set(folders)].filter((inner) => !folders.some((outer) => isBelow(inner, outer)));
+
+/** The folders whose library differs between two sets of marks; undefined if anything else differs. */
+function changedLibraries(before: Marks, after: Marks): string[] | undefined {
+  if (!isDeepStrictEqual({ ...before, libraries: [] }, { ...after, libraries: [] })) return undefined;
+
+  const namesIn = ({ libraries }: Marks): Map<string, string> =>
+    new Map(libraries.map(({ path, name }) => [path, name]));
+  const old = namesIn(before);
+  const now = namesIn(after);
+  return [...old.keys(), ...now.keys()].filter((path) => old.get(path) !== now.get(path));
+}
 
 export class FolderAnnouncer {
   readonly #options: AnnouncerOptions;
@@ -40,6 +58,9 @@ export class FolderAnnouncer {
   #marks: Marks | undefined;
   /** Counts the reasons to compare everything. A comparison that a later one has overtaken writes nothing more. */
   #version = 0;
+  #haveMarksChanged = false;
+  /** Whether a register was kept for a moving library since everything was last compared. */
+  #hasKeptRegisters = false;
   #changedDirectories = new Set<string>();
   #changes: Change[] = [];
   #failure: { readonly error: unknown } | undefined;
@@ -67,6 +88,17 @@ export class FolderAnnouncer {
   /** Resolves when the registers match the present marks. */
   async update(): Promise<void> {
     await this.#compareAll();
+    await this.#untilCompared();
+  }
+
+  /** Like `update`, but if only libraries have changed, it reads nothing outside their folders. */
+  async updateLibraries(): Promise<void> {
+    this.#haveMarksChanged = true;
+    await this.#task.runNow();
+    await (this.#hasKeptRegisters ? this.update() : this.#untilCompared());
+  }
+
+  async #untilCompared(): Promise<void> {
     while (!this.#marks && !this.#failure && !this.#task.isStopped) await this.#task.runNow();
     if (this.#failure) throw this.#failure.error;
   }
@@ -98,23 +130,32 @@ export class FolderAnnouncer {
     const version = this.#version;
     const startedAt = clock.now();
     const isCurrent = (): boolean => version === this.#version && !stopped.aborted;
+
     const directories = this.#changedDirectories;
+    const haveMarksChanged = this.#haveMarksChanged;
     this.#changedDirectories = new Set();
+    this.#haveMarksChanged = false;
     this.#changes = [];
     this.#failure = undefined;
 
     try {
       const known = this.#marks;
-      const marks = known ?? (await this.#options.marks());
-      for await (const change of known ? this.#changesIn(directories, marks) : this.#allChanges(marks)) {
+      const marks = known && !haveMarksChanged ? known : await this.#options.marks();
+      if (!isCurrent()) return;
+
+      const libraries = known && changedLibraries(known, marks);
+      // `filesChanged` has to judge the changes that come during this run by the new marks.
+      this.#marks = libraries && marks;
+      const changes = libraries ? this.#changesIn({ libraries, directories }, marks) : this.#allChanges(marks);
+      for await (const change of changes) {
         if (!isCurrent()) return;
-        if (change && this.#changes.push(change) >= CHANGES_MAX) await this.#write();
+        if (change && this.#changes.push(change) >= CHANGES_MAX) await this.#write(marks, isCurrent);
       }
       if (!isCurrent()) return;
 
-      await this.#write();
+      await this.#write(marks, isCurrent);
       if (isCurrent()) this.#marks = marks;
-      if (known) this.#task.restAfter(clock.now() - startedAt);
+      if (known && !haveMarksChanged) this.#task.restAfter(clock.now() - startedAt);
     } catch (error) {
       this.#marks = undefined;
       this.#failure = { error };
@@ -122,22 +163,55 @@ export class FolderAnnouncer {
     }
   }
 
-  async #write(): Promise<void> {
-    if (this.#changes.length > 0) await this.#options.session.replica.write(this.#changes.splice(0));
+  async #write(marks: Marks, isCurrent: () => boolean): Promise<void> {
+    const changes = await this.#withoutMovingLibraries(this.#changes.splice(0), marks);
+    if (changes.length > 0 && isCurrent()) await this.#options.session.replica.write(changes);
   }
 
-  async *#changesIn(directories: ReadonlySet<string>, marks: Marks): AsyncGenerator<Change | undefined> {
+  /** This asks after the files have been read, because a folder may move at any moment. */
+  async #withoutMovingLibraries(changes: Change[], { libraries }: Marks): Promise<Change[]> {
+    const { session, mayBeMoving } = this.#options;
+    const keys = changes.map(({ key }) => key).filter((key) => key.startsWith(LIBRARY_PREFIX));
+    if (keys.length === 0) return changes;
+
+    const answers = await Promise.all(libraries.map(({ path }) => mayBeMoving(path)));
+    const moving = new Set(libraries.filter((_, i) => answers[i]).map(({ name }) => name));
+    if (moving.size === 0) return changes;
+
+    const kept = new Set<string>();
+    for (const prefix of keys) {
+      for await (const operations of session.store.registers(prefix)) {
+        for (const { origin, key, value } of operations)
+          if (origin === session.replica.self && value && moving.has(LIBRARY_FILES.decode(value).name)) kept.add(key);
+      }
+    }
+    this.#hasKeptRegisters ||= kept.size > 0;
+    return changes.filter(({ key }) => !kept.has(key));
+  }
+
+  async *#changesIn(
+    { libraries, directories }: { readonly libraries: readonly string[]; readonly directories: ReadonlySet<string> },
+    marks: Marks,
+  ): AsyncGenerator<Change | undefined> {
+    for (const folder of outermost(libraries)) {
+      for await (const [directory, songs] of this.#options.files.songsIn(folder, { isDeep: true })) {
+        const announced = await this.#announced([libraryPrefixOf(directory, marks)]);
+        yield* differences(libraryRegisters(directory, songs, marks), announced);
+        yield* withdrawals(announced);
+      }
+    }
+
     for (const directory of directories) {
-      if (!markedFolders(marks).some((folder) => isAtOrBelow(directory, folder))) continue;
       const announced = await this.#announced(prefixesOf(directory, marks));
       for await (const [, songs] of this.#options.files.songsIn(directory, { isDeep: false }))
-        yield* differences(directory, songs, { marks, announced });
+        yield* differences(registersOf(directory, songs, marks), announced);
       yield* withdrawals(announced);
     }
   }
 
   async *#allChanges(marks: Marks): AsyncGenerator<Change | undefined> {
     const { session, files } = this.#options;
+    this.#hasKeptRegisters = false;
     const lastMatch = await lastMatchOf({
       store: session.store,
       self: session.replica.self,
@@ -156,10 +230,9 @@ export class FolderAnnouncer {
 
   async *#changesEverywhere(marks: Marks): AsyncGenerator<Change | undefined> {
     const announced = await this.#announced(PREFIXES);
-    const folders = [...new Set(markedFolders(marks))];
-    for (const folder of folders.filter((inner) => !folders.some((outer) => isBelow(inner, outer)))) {
+    for (const folder of outermost(markedFolders(marks))) {
       for await (const [directory, songs] of this.#options.files.songsIn(folder, { isDeep: true }))
-        yield* differences(directory, songs, { marks, announced });
+        yield* differences(registersOf(directory, songs, marks), announced);
     }
     yield* withdrawals(announced);
   }
@@ -183,15 +256,15 @@ const hashOf = (value: Value): string => contentId(value);
 /** Yields undefined for each register that is right already, so that the caller can stop at any time. Takes the
  *  directory's keys out of `announced`. */
 async function* differences(
-  directory: string,
-  songs: readonly SongFile[],
-  { marks, announced }: { readonly marks: Marks; readonly announced: Map<string, string> },
+  registers: Iterable<[string, Value]>,
+  announced: Map<string, string>,
 ): AsyncGenerator<Change | undefined> {
-  for (const [key, value] of registersOf(directory, songs, marks)) {
+  let count = 0;
+  for (const [key, value] of registers) {
     yield announced.get(key) === hashOf(value) ? undefined : { key, value };
     announced.delete(key);
     // A single directory may have thousands of pieces.
-    if (songs.length > CHANGES_MAX) await setImmediate();
+    if (++count > 2) await setImmediate();
   }
 }
 

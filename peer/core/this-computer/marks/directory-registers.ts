@@ -39,13 +39,17 @@ export function nearest(folders: readonly string[], path: string): string | unde
 }
 
 /** The two kinds have different ids, or a library's registers would reveal when a directory was hidden. */
-const idOf = (kind: 'folder' | 'library', directory: string, { secret }: Marks): string =>
+const idOf = (kind: 'folder' | 'library', directory: string, { secret }: Pick<Marks, 'secret'>): string =>
   createHmac('sha256', secret).update(`${kind}\0${directory}`).digest().toString('hex', 0, EPOCH_BYTES);
+
+/** The beginning of the keys of a directory's library registers. */
+export const libraryPrefixOf = (directory: string, marks: Pick<Marks, 'secret'>): string =>
+  LIBRARY_FILES_KEY.prefix({ directory: idOf('library', directory, marks) });
 
 /** The beginnings of the keys of all registers that this directory can have. */
 export const prefixesOf = (directory: string, marks: Marks): string[] => [
   SHOWN_FOLDER_KEY.prefix({ directory: idOf('folder', directory, marks) }),
-  LIBRARY_FILES_KEY.prefix({ directory: idOf('library', directory, marks) }),
+  libraryPrefixOf(directory, marks),
 ];
 
 interface Packing<File> {
@@ -89,7 +93,11 @@ function* shownRegisters(directory: string, songs: readonly SongFile[], marks: M
   for (const [piece, value] of pieces) yield [SHOWN_FOLDER_KEY.of({ directory: id, piece }), value];
 }
 
-function* libraryRegisters(directory: string, songs: readonly SongFile[], marks: Marks): Generator<[string, Value]> {
+export function* libraryRegisters(
+  directory: string,
+  songs: readonly SongFile[],
+  marks: Marks,
+): Generator<[string, Value]> {
   const library = libraryOf(directory, marks);
   if (!library) return;
 

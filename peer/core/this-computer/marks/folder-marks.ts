@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import type { FolderJson } from '../../../../lib/api/computer.ts';
 import { SerialQueue } from '../../../../lib/async/serial-queue.ts';
-import type { Task } from '../../../../lib/async/task.ts';
 import { PeerError } from '../../../../lib/errors.ts';
 import { LIBRARY_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { isNamedLibrary, libraryIdOf } from '../../../../lib/music/libraries.ts';
@@ -18,16 +17,16 @@ import { fullPath, readFolder } from '../folder-browser.ts';
 import { FolderAnnouncer } from './announcer.ts';
 import { audienceOf, isSameAudience } from './audience.ts';
 import { isAtOrBelow, type Marks, nearest } from './directory-registers.ts';
+import { hasSongsIn, LibraryFollower, type LibraryFollowerOptions } from './library-follower.ts';
 
-const NAMES_DELAY_MS: Millis = 1_000;
-const NAMES_RETRY_MS: Millis = 30_000;
 /** How long a computer that is leaving waits for its house to learn that its folders are hidden. */
 const TELLING_MS: Millis = 10_000;
 const POLL_MS: Millis = 50;
 
 export interface FolderMarksOptions {
   readonly settings: Pick<Settings, 'areOneHouse' | 'marks' | 'saveMarks' | 'token'>;
-  readonly files: Pick<FileStore, 'onChange' | 'revision' | 'songsIn'>;
+  readonly files: Pick<FileStore, 'onChange' | 'pathsOfSong' | 'revision' | 'songsIn'>;
+  readonly music: LibraryFollowerOptions['music'];
   readonly musicFolders: () => Promise<readonly { readonly path: string; readonly realPath: string }[]>;
   readonly session: () => Promise<Session>;
   readonly clock: Clock;
@@ -47,21 +46,23 @@ export class FolderMarks {
   readonly #queue = new SerialQueue();
   readonly #namesQueue = new SerialQueue();
   #announcer: FolderAnnouncer | undefined;
-  #namesTask: Task | undefined;
+  readonly #follower: LibraryFollower;
+  /** The libraries whose folder was gone without a trace when it was last checked, by their paths. */
+  readonly #lost = new Set<string>();
 
   constructor(options: FolderMarksOptions) {
     this.#options = options;
-    options.files.onChange((_, paths) => {
-      this.#announcer?.filesChanged(paths);
-      const isChanged = (library: LibraryMark): boolean => paths.some((path) => isAtOrBelow(path, library.path));
-      if (options.settings.marks.libraries?.some(isChanged)) this.#namesTask?.request();
+    this.#follower = new LibraryFollower({
+      ...options,
+      move: (moves) => this.#move(moves),
+      onChecked: (paths) => this.#librariesChecked(paths),
     });
+    options.files.onChange((_, paths) => this.#announcer?.filesChanged(paths));
   }
 
   subscribeTo(session: Session): void {
     const onError = session.trouble("cannot record the libraries' names");
-    const options = { delayMs: NAMES_DELAY_MS, retryMs: NAMES_RETRY_MS, onError };
-    this.#namesTask = session.tasks.add('library names', options, () => this.#recordLibraryNames(session));
+    this.#follower.subscribeTo(session);
 
     const marks = async (): Promise<Marks> => {
       const settled = await this.#queue.run(() => this.#settle(session));
@@ -69,7 +70,8 @@ export class FolderMarks {
       this.#recordLibraryNames(session).catch(onError);
       return settled;
     };
-    const announcer = new FolderAnnouncer({ ...this.#options, session, marks });
+    const mayBeMoving = (path: string): Promise<boolean> => this.#follower.mayBeMoving(path);
+    const announcer = new FolderAnnouncer({ ...this.#options, session, marks, mayBeMoving });
     this.#announcer = announcer;
     // The registers of a forgotten computer count again once it has answered, so its names have to be gone by then.
     session.ownRegisters.beforeReturning = () => announcer.update();
@@ -99,8 +101,9 @@ export class FolderMarks {
   }
 
   /** @param typedLibrary null to make it an ordinary folder again, which works even if the folder is gone
+   *  @param ask whether to refuse a change that would end a library to which someone is limited
    *  @throws PeerError BAD_USAGE, NOT_FOUND */
-  async setLibrary(typed: string, typedLibrary: string | null): Promise<void> {
+  async setLibrary(typed: string, typedLibrary: string | null, { ask = false } = {}): Promise<void> {
     const name = typedLibrary === null ? null : libraryName(typedLibrary);
     const isMarked = (path: string): boolean =>
       this.#options.settings.marks.libraries?.some((library) => library.path === path) === true;
@@ -108,10 +111,39 @@ export class FolderMarks {
 
     if (name !== null) await readFolder(path);
     else if (!isMarked(path)) throw new PeerError('NOT_FOUND', `${displayPath(path)} is not a library`);
+    if (ask) await this.#refuseToEndLibrary(path, name);
 
+    this.#lost.delete(path);
     await this.#change(({ libraries = [] }) => ({
       libraries: [...libraries.filter((other) => other.path !== path), ...(name === null ? [] : [{ path, name }])],
     }));
+  }
+
+  /** @param newName null if the folder is to be in no library
+   *  @throws PeerError BAD_USAGE */
+  async #refuseToEndLibrary(path: string, newName: string | null): Promise<void> {
+    const { libraries = [] } = this.#options.settings.marks;
+    const library = libraries.find((mark) => mark.path === path)?.name;
+    if (library === undefined || this.#lost.has(path)) return;
+
+    const id = libraryIdOf(library);
+    const others = libraries.filter((mark) => mark.path !== path && !this.#lost.has(mark.path));
+    if ([newName, ...others.map(({ name }) => name)].some((name) => name !== null && libraryIdOf(name) === id)) return;
+
+    const { network, people, replica } = await this.#options.session();
+    await people.settled();
+    if (people.libraryNames.computersWith(library).some((computer) => computer !== replica.self)) return;
+
+    const { accounts, privacy, profiles } = people;
+    const listeners = network.open
+      ? profiles.all().filter(({ profile }) => !profiles.isUnlisted(profile))
+      : accounts.all();
+    const limited = listeners.filter(({ profile }) => privacy.librariesOf(profile)?.includes(id));
+    if (limited.length === 0) return;
+
+    const names = limited.map(({ name }) => name).join(', ');
+    const message = `this ends the library ${library}, and those who are limited to it lose its songs: ${names}`;
+    throw new PeerError('BAD_USAGE', message, { reason: 'libraryInUse', values: { library, people: names } });
   }
 
   /** Hides all folders ahead of a change of house, while the house that saw their names can still be told. */
@@ -144,26 +176,57 @@ export class FolderMarks {
       await this.#save({ ...settings.marks, ...(await edit(settings.marks, session)) });
     });
 
-    await this.#announcer?.update();
+    await this.#announcer?.updateLibraries();
     await this.#recordLibraryNames(session);
+    onChange();
+  }
+
+  async #move(moves: ReadonlyMap<string, string>): Promise<void> {
+    const { settings } = this.#options;
+    await this.#queue.run(() => {
+      const { libraries = [] } = settings.marks;
+      // Someone may have set a library by hand in the meantime.
+      const isFree = (path: string): boolean => !libraries.some((library) => library.path === path);
+      const moved = ({ path, name }: LibraryMark): LibraryMark => {
+        const to = moves.get(path);
+        return { path: to !== undefined && isFree(to) ? to : path, name };
+      };
+      return this.#save({ ...settings.marks, libraries: libraries.map(moved) });
+    });
+
+    for (const path of moves.values()) this.#lost.delete(path);
+    await this.#announcer?.update();
+    this.#options.onChange();
+  }
+
+  async #librariesChecked(paths: readonly string[]): Promise<void> {
+    const { files, onChange } = this.#options;
+    if (paths.length === 0) return;
+
+    for (const path of paths) {
+      // The songs on an unplugged disk stay known, so its libraries aren't lost.
+      if (!(await hasSongsIn(path, files)) && (await lookUpFolder(path)) === undefined) this.#lost.add(path);
+      else this.#lost.delete(path);
+    }
+    await this.#announcer?.updateLibraries();
+    await this.#recordLibraryNames(await this.#options.session());
     onChange();
   }
 
   /** The names are user data, so that backups have them. */
   #recordLibraryNames({ people }: Session): Promise<void> {
     return this.#namesQueue.run(async () => {
+      await people.settled();
+      const missing = people.libraryNames.missing();
       const present: string[] = [];
       const lost: string[] = [];
-      for (const { path, name } of this.#options.settings.marks.libraries ?? [])
-        ((await this.#isLost(path)) ? lost : present).push(name);
+      for (const { path, name } of this.#options.settings.marks.libraries ?? []) {
+        // A library that was lost before the start stays so until it has been checked.
+        const isLost = this.#lost.has(path) || (this.#follower.isUnchecked(path) && missing.includes(name));
+        (isLost ? lost : present).push(name);
+      }
       await people.libraryNames.setOwn(present, lost);
     });
-  }
-
-  /** Whether a folder was renamed, moved or deleted. The songs on an unplugged disk stay known, so it isn't lost. */
-  async #isLost(folder: string): Promise<boolean> {
-    const { done } = await this.#options.files.songsIn(folder, { isDeep: true }).next();
-    return done === true && (await lookUpFolder(folder)) === undefined;
   }
 
   /** Drops the marks that no longer count, and returns the others. */
@@ -177,10 +240,20 @@ export class FolderMarks {
     const audience = await audienceOf(session);
     const mayShow = shownTo && isSameAudience(shownTo, audience, { isOpen: session.network.open, settings });
     const shown = (stored.shown ?? []).filter((path) => mayShow && musicFolders.includes(path));
-    const libraries = (stored.libraries ?? []).filter(({ path }) => nearest(musicFolders, path) !== undefined);
+    const libraries: LibraryMark[] = [];
+    for (const library of stored.libraries ?? []) {
+      const isShared = nearest(musicFolders, library.path) !== undefined;
+      if (isShared || (await this.#mayTurnUp(library.path))) libraries.push(library);
+    }
 
     if (await this.#save({ shown, shownTo: audience, libraries })) onChange();
     return { musicFolders, shown, libraries, secret };
+  }
+
+  /** Whether a library of a former music folder may yet be found in another, as when the music folder was renamed. */
+  async #mayTurnUp(path: string): Promise<boolean> {
+    if (await this.#follower.mayBeMoving(path)) return true;
+    return (await hasSongsIn(path, this.#options.files)) && (await lookUpFolder(path)) === undefined;
   }
 
   /** @returns whether anything has changed */

@@ -1,18 +1,16 @@
 // Keeps playlists the same as their folders on this computer, each time the scanner has finished its work.
-import { dirname } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Task } from '../../../../lib/async/task.ts';
 import { codeOf } from '../../../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
 import type { FileProblem } from '../../../../lib/user-data/file-problems.ts';
+import { foldersAround } from '../../../../storage/files/folders-around.ts';
 import { isWithin } from '../../../../storage/scanner/folders/folder-look.ts';
 import type { People } from '../../../user-data/user-data.ts';
-import { foldersUpFrom, type ReadFolder, readFolder, scannedFolders, type ScannedMusic } from './folders.ts';
+import { type ReadFolder, readFolder, scannedFolders, type ScannedMusic } from './folders.ts';
 import { DELAY_MS, type FollowerOptions } from './follower.ts';
 import { lacksSongsOf, movedFile } from './moved-file.ts';
 
-/** A moved folder is sought around the files of this many of its songs. */
-const SAMPLE_SONGS = 10;
 /** Other requests get a turn after this many paths have been hashed. */
 const HASHES_AT_ONCE = 1_000;
 
@@ -121,12 +119,10 @@ export class FolderFollower {
   async #movedPath(people: People, id: PlaylistId, before?: Map<string, string>): Promise<string | undefined> {
     const { playlists } = people;
     const sources = playlists.following.sourcesOf(id);
-    const items = await playlists.items(id);
-    const sample = items.filter((_, i, { length }) => i % Math.ceil(length / SAMPLE_SONGS) === 0);
-    const paths = (await Promise.all(sample.map(({ track }) => this.#options.pathsOf(track)))).flat();
+    const songs = (await playlists.items(id)).map(({ track }) => track);
 
     const copies = [];
-    for (const path of new Set(paths.map(dirname).flatMap(foldersUpFrom))) {
+    for (const path of await foldersAround(songs, this.#options.pathsOf)) {
       const file = this.pathOf(this.#options.files.readerOf(path)) ? await this.#read(path) : 'missing';
       if (typeof file === 'string') continue;
       const { reader, place, content } = file.source;

@@ -5,6 +5,7 @@ import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import { displayPath } from '../../../../lib/system/path-bytes.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
+import { foldersUpFrom } from '../../../../storage/files/folders-around.ts';
 import { cueTrackId } from '../../../../storage/library/entries.ts';
 import { isBelow, isWithin, type Problem } from '../../../../storage/scanner/folders/folder-look.ts';
 import type { KnownFile } from '../../../../storage/scanner/known-file.ts';
@@ -27,9 +28,6 @@ export interface ScannedMusic {
 export interface ReadFolder extends ReadFile {
   readonly songs: readonly SongId[];
 }
-
-export const foldersUpFrom = (folder: string): string[] =>
-  folder === dirname(folder) ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
 
 export const folderName = (path: string): string => displayPath(basename(path) || path);
 

@@ -27,9 +27,9 @@ interface Stored {
 
 appTest('a phone loses no download to a limit, nor when its library ends', async (t, watch) => {
   const { peer, anna, ben, ids, first, copied, music } = await houseWithLimitedChild(t);
-  const limitTo = (libraries: string[] | null) =>
+  const limitTo = (libraries?: string[]) =>
     anna.caller.ask('POST /api/users/libraries', { body: { user: 'Ben', libraries } });
-  await limitTo(null);
+  await limitTo();
   await ben.caller.ask('POST /api/hidden', {
     body: { profile: 'Ben', hidden: false, songs: (await songsOf(peer)).map(({ id }) => id), albums: ids['albums'] },
   });
@@ -78,12 +78,6 @@ appTest('a phone loses no download to a limit, nor when its library ends', async
   const limited = await synced();
   t.strictSame(songsIn(limited), whole, 'with a limit');
   t.equal(gone(limited), 4, 'an album, a book, a playlist and a folder are entirely outside it');
-  await page.goto(`${peer.httpUrl}/playlists/${family}`); // SHOT
-  await page.getByText('Unavailable').first().waitFor(); // SHOT
-  await page.screenshot({ path: '/tmp/pl-shot.png' }); // SHOT
-  await page.mouse.wheel(0, 700);
-  await page.waitForTimeout(800); // SHOT
-  await page.screenshot({ path: '/tmp/pl-shot2.png' }); // SHOT
 
   const machine = new Caller(peer, peer.core.token);
   await machine.ask('POST /api/folders/library', { body: { path: join(music, MARKER.kids), name: null } });
@@ -91,7 +85,7 @@ appTest('a phone loses no download to a limit, nor when its library ends', async
   t.equal(...(await eventually(listed, 0)));
   t.strictSame(songsIn(await synced()), whole, 'without the library');
 
-  await limitTo(null);
+  await limitTo();
   const lifted = await synced();
   t.strictSame([songsIn(lifted), gone(lifted)], [whole, 0], 'after the limit is lifted');
   t.strictSame(fetched, [], 'no song was downloaded again');

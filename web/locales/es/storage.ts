@@ -133,8 +133,7 @@ export const folders: Texts['folders'] = {
   removeInBackup: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,
   show: 'Mostrar nombres de carpetas y archivos',
-  showMore:
-    'Todos en tu casa podrán explorarla por carpetas. Aunque esté desactivado, un archivo sin etiquetas toma el nombre de su ruta.',
+  showMore: 'Todos podrán explorarla. Un archivo sin etiquetas siempre muestra su ruta.',
   libraries: 'Bibliotecas',
   librariesMore: 'Separa una carpeta, como Niños o Navidad, del resto de tu música.',
   makeLibrary: 'Crear una biblioteca',

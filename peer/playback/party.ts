@@ -14,6 +14,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { allowedVersionsOf } from '../user-data/queues/explicit.ts';
+import { scopeOf } from '../library/scope.ts';
 import { refusedRecordings, Unwanted } from '../library/unwanted.ts';
 import type { PartyGuest, PartyLink } from '../user-data/party-records.ts';
 import { isParty, PARTY_QUEUE, type WaitingSong } from '../user-data/party.ts';
@@ -250,9 +251,13 @@ export class Party {
 
   /** Adds similar songs as filler before the queue runs out. */
   async goOn(): Promise<void> {
-    const { queue, waiting, there } = await this.now();
+    const { queue, waiting, there, startedBy } = await this.now();
     if (queue === undefined || waiting.length >= WAITING_MIN) return;
 
+    // Otherwise a limited person could get other music by starting a party.
+    const { limit } = await this.#options.people((people) =>
+      scopeOf(people, startedBy && people.profiles.idOf(startedBy.name)),
+    );
     const heard = queue.queue.songs;
     const found = await this.#options.suggestions.radio({
       from: heard.slice(-RADIO_SEEDS),
@@ -262,6 +267,7 @@ export class Party {
       far: RADIO_DISTANCE,
       limit: 2 * ADDED_AT_ONCE,
       musicOnly: true,
+      libraries: limit,
     });
     const ids = await this.#idsAtParty(
       found.map(({ song }) => song.id as SongId),

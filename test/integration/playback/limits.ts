@@ -215,3 +215,13 @@ t.test("a party's songs play for the child, who only requests songs within the l
   await anna.caller.ask('POST /api/party/end');
   await hearsNothingOf(t, adult, 'until the party ends');
 });
+
+t.test('a party that the child has started is filled from within the limit', async (t) => {
+  await statusOf('POST /api/party', { body: { profile: 'Ben', songs: [kids], devices: [BENS_PHONE] } });
+  await statusOf('POST /api/party/songs', { body: { profile: 'Anna', songs: [adult.id] } }, anna);
+  await peer.core.party.goOn();
+
+  const filler = (await ben.caller.ask('GET /api/party')).json.songs.filter(({ isFiller }: any) => isFiller);
+  t.ok(filler.length > 0);
+  t.notMatch(JSON.stringify(filler), MARKER.adults);
+});

@@ -46,7 +46,8 @@ const songsIn = async (queue: Queue) => (await pageOf(queue)).entries.map(({ son
 async function reached({ id, cover }: typeof adult): Promise<string[]> {
   const inApp = async (call: string, values: object): Promise<boolean> => {
     const response = await ben.app.send(call, { id: `so-${id}`, mediaId: `so-${id}`, mediaType: 'song', ...values });
-    return (await response.text()).includes(MARKER.adults) || /^audio/.test(response.headers.get('content-type') ?? '');
+    const type = response.headers.get('content-type') ?? '';
+    return (await response.text()).includes(MARKER.adults) || type.startsWith('audio');
   };
   const ways = {
     song: (await statusOf('GET /api/songs/:id', { params: { id } })) === 200,

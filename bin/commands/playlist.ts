@@ -8,7 +8,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
+import { checkLibraries, type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
 import type { ProfileOptions } from '../options/profile.ts';
 import { commandFor, runHere } from '../output/advice.ts';
 import { privacyNotice } from '../output/privacy.ts';
@@ -67,6 +67,7 @@ export async function create(
   const name = playlistName(words.join(' '));
   const rules = rulesFrom({ rule, any, order, limit });
   const client = await Client.any(dataFolder(options));
+  if (rules) await checkLibraries(client, rules);
   const profile = await profileOf(client, options);
   const visibility = options.private ? 'private' : undefined;
   const created = await client.api('POST /api/playlists', { body: { profile, name, rules, visibility } });

@@ -1,7 +1,10 @@
 // Parses the rules of a smart playlist from options, and formats them for display.
 import { PeerError } from '../../lib/errors.ts';
+import { isNamedLibrary, libraryIdOf } from '../../lib/music/libraries.ts';
 import { decodeRules, type Rule, type Rules } from '../../peer/user-data/playlists/smart/rules.ts';
+import { librariesIn } from '../../peer/user-data/playlists/smart/sources.ts';
 import { conditionWords, orderWords, parseCondition, parseOrder } from '../../peer/user-data/playlists/smart/words.ts';
+import type { Client } from '../client.ts';
 import { wholeNumber } from './whole-number.ts';
 
 export interface RuleOptions {
@@ -25,6 +28,18 @@ export function rulesFrom({ rule, any = false, order, limit }: RuleOptions): Rul
     ...(order !== undefined && { order: parseOrder(order) }),
     ...(limit !== undefined && { limit: { songs: wholeNumber('--limit', limit, 1) } }),
   });
+}
+
+/** Refuses a mistyped library, because 'library is not Kidz' would match every song. @throws PeerError NOT_FOUND */
+export async function checkLibraries(client: Client, rules: Rules): Promise<void> {
+  const typed = librariesIn(rules).filter((name) => isNamedLibrary(libraryIdOf(name)));
+  if (typed.length === 0) return;
+
+  const { libraries } = await client.api('GET /api/libraries');
+  const unknown = typed.find((name) => !libraries.some(({ id }) => id === libraryIdOf(name)));
+  if (unknown === undefined) return;
+  const known = libraries.map(({ name }) => name).join(', ');
+  throw new PeerError('NOT_FOUND', `there is no library named ${unknown}; choose from: ${known}`);
 }
 
 /** One line: 'genre is jazz, and starred or rating at least 4; most plays; at most 50 songs'. */

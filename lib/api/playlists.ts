@@ -172,7 +172,7 @@ const PreviewSchema = object({
     description:
       'Number of songs left after each condition, in the order written. In an `any` group, each condition is counted separately.',
   }),
-  library: { ...count, description: 'Total number of songs' },
+  library: { ...count, description: 'Total number of songs within the limits of the owner and the caller' },
 });
 export type PreviewJson = Infer<typeof PreviewSchema>;
 

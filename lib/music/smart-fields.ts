@@ -25,6 +25,7 @@ interface FieldsByKind {
     | 'albumGain'
     | 'albumPeak';
   readonly playlist: 'playlist';
+  readonly library: 'library';
   readonly text:
     | 'title'
     | 'artist'

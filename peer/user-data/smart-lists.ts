@@ -1,5 +1,6 @@
 // The songs of smart playlists. Each is brought up to date when somebody asks for its songs after a change. If
-// that takes long, the playlist shows its former songs, and the new ones the next time.
+// that takes long, the playlist shows its former songs, and the new ones the next time. A playlist has one result for
+// all its viewers, which is found within its owner's limit to libraries.
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
@@ -8,6 +9,8 @@ import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { type LibraryScope, scopeKey } from '../library/libraries.ts';
+import { scopeOf } from '../library/scope.ts';
 import type { People } from './user-data.ts';
 import type { Profile } from './base/profile.ts';
 import type { Playlist } from './playlists/playlist.ts';
@@ -35,8 +38,11 @@ const DAY_MS: Millis = 86_400_000;
 interface Result {
   /** The `#state` when the search began. */
   readonly state: string;
+  readonly owner: Profile;
+  /** The owner's limit when the search began, as a key. */
+  readonly limit: string;
   readonly songs: readonly SongId[] | PeerError;
-  /** The matches that the next search can reuse, if it is for the same library, owner, rules and day. */
+  /** The matches that the next search can reuse, if it is for the same library, owner, limit, rules and day. */
   readonly search?: { readonly library: WeakRef<Library>; readonly key: string; readonly matches: Matches };
 }
 
@@ -70,17 +76,22 @@ export class SmartLists {
     const { people, patienceMs = PATIENCE_MS } = this.#options;
     await people.settled();
     const known = this.#results.get(id);
-    if (known?.state !== this.#state)
-      await Promise.race([this.#update(id), ...(known ? [pause(patienceMs, undefined, { ref: false })] : [])]);
+    if (known?.state !== this.#state) {
+      // Songs that were found under another limit are never shown, however long the search takes.
+      const mayShowFormer = known && known.limit === scopeKey(scopeOf(people, known.owner).limit);
+      await Promise.race([this.#update(id), ...(mayShowFormer ? [pause(patienceMs, undefined, { ref: false })] : [])]);
+    }
 
     const songs = this.#results.get(id)?.songs ?? [];
     if (songs instanceof PeerError) throw songs;
     return songs;
   }
 
-  /** Finds the songs of rules that nobody has saved. */
-  async preview(profile: Profile, rules: Rules): Promise<Preview> {
-    await this.#options.people.settled();
+  /** Finds the songs of rules that nobody has saved, within the limits of both their owner and the caller. */
+  async preview(owner: Profile, rules: Rules, callerLimit?: LibraryScope): Promise<Preview> {
+    const { people } = this.#options;
+    await people.settled();
+    const scope = scopeOf(people, owner, callerLimit?.ids).listed;
     const now = this.#options.wall();
     const library = await this.#options.catalog.library();
 
@@ -90,8 +101,8 @@ export class SmartLists {
       if (counts.look(facts)) lengths.set(facts.id, facts.file.durationMs);
     };
 
-    const listening = await listeningOf(this.#options.people, profile, rules);
-    const { songs } = await inTurns(findMatches({ library, listening, rules, now, seed: '' }, { onSong }));
+    const listening = await listeningOf(people, owner, rules);
+    const { songs } = await inTurns(findMatches({ library, listening, rules, scope, now, seed: '' }, { onSong }));
     return { songs, counts, durationMs: songs.reduce((sum, song) => sum + (lengths.get(song) ?? 0), 0) };
   }
 
@@ -122,19 +133,26 @@ export class SmartLists {
     const playlist = smart.get(id);
     if (!playlist) return;
 
+    const owner = playlist.profile;
+    const scope = scopeOf(people, owner).limit;
+    const basis = { state, owner, limit: scopeKey(scope) };
     try {
       const rules = decodeRules(playlist.rules);
       const now = wall();
-      const key = JSON.stringify([playlist.profile, rules, dayOf(now)]);
+      const key = JSON.stringify([owner, basis.limit, rules, dayOf(now)]);
       const last = this.#results.get(id)?.search;
       const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;
 
-      const listening = await listeningOf(people, playlist.profile, rules);
-      const matches = await inTurns(findMatches({ library, listening, rules, now, seed: id }, { before }));
-      this.#results.set(id, { state, songs: matches.songs, search: { library: new WeakRef(library), key, matches } });
+      const listening = await listeningOf(people, owner, rules);
+      const matches = await inTurns(findMatches({ library, listening, rules, scope, now, seed: id }, { before }));
+      this.#results.set(id, {
+        ...basis,
+        songs: matches.songs,
+        search: { library: new WeakRef(library), key, matches },
+      });
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
-      this.#results.set(id, { state, songs: error });
+      this.#results.set(id, { ...basis, songs: error });
     }
   }
 }

@@ -76,6 +76,8 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
   const { usesListening, playlists } = sourcesOf(rules);
   return changes.some(({ kind, profile = owner }) => {
     if (kind === 'playlists') return playlists.length > 0;
+    // The owner's limit to libraries is a privacy setting.
+    if (kind === 'privacy') return profile === owner;
     return (
       usesListening && profile === owner && kind !== 'smartSongs' && USER_DATA_KINDS[kind].songLists === 'announce'
     );

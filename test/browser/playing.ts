@@ -6,5 +6,6 @@ import './app-parts/quiet.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';
 import './app-parts/libraries.ts';
+import './app-parts/smart-libraries.ts';
 import './app-parts/hidden-genres.ts';
 import './app-parts/artist-pictures.ts';

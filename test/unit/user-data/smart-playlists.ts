@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import t from 'tap';
 import { decode, encode } from '../../../lib/codec.ts';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
+import { BOOKS, libraryIdOf, MUSIC } from '../../../lib/music/libraries.ts';
 import { contentId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import {
   NSP_BYTES_MAX,
@@ -73,6 +74,7 @@ function song(title: string, { file, tags, ...told }: Told = {}): Facts {
     starredAt: 0,
     rating: 0,
     playlists: [],
+    libraries: [MUSIC],
     album: { plays: 0, heardAt: 0 },
     artist: { plays: 0, heardAt: 0 },
     ...told,
@@ -290,6 +292,7 @@ const VALUES = {
   date: { inTheLast: days, notInTheLast: days, before: day, since: day, between: rangeOf(day) },
   flag: { is: fc.boolean() },
   playlist: { is: text, isNot: text },
+  library: { is: text, isNot: text },
 };
 const condition: fc.Arbitrary<Condition> = fc.constantFrom(...FIELD_NAMES).chain((field) => {
   const { kind, optional } = fieldOf(field);
@@ -305,7 +308,10 @@ const PLAIN = { noNullPrototype: true } as const;
 const order: fc.Arbitrary<Order> = fc.oneof(
   fc.constant({ by: 'random', descending: false } as const),
   fc.record(
-    { by: fc.constantFrom(...FIELD_NAMES.filter((name) => name !== 'playlist')), descending: fc.boolean() },
+    {
+      by: fc.constantFrom(...FIELD_NAMES.filter((name) => name !== 'playlist' && name !== 'library')),
+      descending: fc.boolean(),
+    },
     PLAIN,
   ),
 );
@@ -640,7 +646,6 @@ const STRANGE = [
     'artistloved',
     'artistdateloved',
     'artistdaterated',
-    'library_id',
   ],
 ];
 
@@ -650,6 +655,35 @@ t.test('fields that songs here do not have are all named in one answer', async (
     code: 'BAD_USAGE',
     message: `this playlist uses unsupported fields: ${[...STRANGE, 'weather', 'label'].join(', ')}`,
   });
+});
+
+t.test("Navidrome's libraries are neither imported nor exported, and the error says what to do", async (t) => {
+  t.throws(() => nsp({ all: [{ is: { loved: true } }, { any: [{ is: { library_id: 2 } }] }] }), {
+    code: 'BAD_USAGE',
+    message: /remove library_id from the file and add a library rule/,
+  });
+  t.throws(() => toNsp(rulesOf({ all: [parseCondition('library is Kids')] }), 'Quay'), {
+    code: 'BAD_USAGE',
+    message: /Navidrome has its own library IDs; remove it, or export as M3U/,
+  });
+});
+
+t.test('a library rule knows a library by any spelling, and Music and Books in Spanish too', async (t) => {
+  const songs = [
+    song('Rock'),
+    song('Novel', { libraries: [BOOKS] }),
+    song('Carol', { libraries: [libraryIdOf('Niños'), libraryIdOf('Christmas')] }),
+  ];
+  const fitting = (words: string): string[] => {
+    const selection = new Selection(rulesOf({ all: [parseCondition(words)] }), { now: NOW, seed: '' });
+    return songs.filter((facts) => selection.fits(facts)).map(({ file }) => file.tags.title);
+  };
+  t.same(fitting('library is Música'), ['Rock']);
+  t.same(fitting('Library is libros'), ['Novel']);
+  t.same(fitting('library is NINOS'), ['Carol']);
+  t.same(fitting('library is not christmas'), ['Rock', 'Novel']);
+  t.same(fitting('library is Gone'), []);
+  t.throws(() => parseOrder('library'), { code: 'BAD_USAGE' });
 });
 
 t.test('a mistake in a file is named with its place', async (t) => {
@@ -687,7 +721,7 @@ t.test('a Navidrome file with deep nesting or objects in odd places is refused a
 });
 
 t.test('what is written for Navidrome gives the same rules when it is read', async (t) => {
-  const isKnownThere = (each: Rules): boolean => !/"skips"|"files"|"by":"clean"/.test(JSON.stringify(each));
+  const isKnownThere = (each: Rules): boolean => !/"skips"|"files"|"library"|"by":"clean"/.test(JSON.stringify(each));
   await fc.assert(
     fc.property(rules.filter(isKnownThere), (each) =>
       assert.deepEqual(readNsp(Buffer.from(toNsp(each, 'Quay'))), { name: 'Quay', comment: '', rules: each }),

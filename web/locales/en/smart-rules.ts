@@ -21,6 +21,7 @@ export const smartRules = {
     albumHeard: 'Album last played',
     artistHeard: 'Artist last played',
     playlist: 'Playlist',
+    library: 'Library',
     title: 'Title',
     artist: 'Artist',
     album: 'Album',
@@ -144,6 +145,10 @@ export const smartRules = {
         return `in the playlist ${strong(shown)}`;
       case 'playlist isNot':
         return `not in the playlist ${strong(shown)}`;
+      case 'library is':
+        return `in the library ${strong(shown)}`;
+      case 'library isNot':
+        return `not in the library ${strong(shown)}`;
       case 'explicit is':
         return strong(value === false ? 'that are not explicit' : 'that are explicit');
       case 'clean is':

@@ -14,6 +14,7 @@ export const smartRules: Texts['smartRules'] = {
     albumHeard: 'Última escucha del álbum',
     artistHeard: 'Última escucha del artista',
     playlist: 'Lista',
+    library: 'Biblioteca',
     title: 'Título',
     artist: 'Artista',
     album: 'Álbum',
@@ -131,6 +132,10 @@ export const smartRules: Texts['smartRules'] = {
         return `de la lista ${strong(shown)}`;
       case 'playlist isNot':
         return `que no están en la lista ${strong(shown)}`;
+      case 'library is':
+        return `de la biblioteca ${strong(shown)}`;
+      case 'library isNot':
+        return `que no están en la biblioteca ${strong(shown)}`;
       case 'explicit is':
         return strong(value === false ? 'que no son explícitas' : 'que son explícitas');
       case 'clean is':

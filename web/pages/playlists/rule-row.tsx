@@ -1,4 +1,5 @@
 // The editors for a smart playlist's conditions and groups.
+import { libraryIdOf } from '../../../lib/music/libraries.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { number } from '../../locales/format.ts';
@@ -19,6 +20,8 @@ import {
   rulesIn,
 } from './rules.ts';
 import { smart as words, smartRules } from '../../locales/later-texts.ts';
+import { libraries } from '../../state/library/libraries.ts';
+import { libraryName } from '../../state/library/library-name.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
@@ -54,6 +57,7 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
     );
   }
   if (kind === 'playlist') return <PlaylistChoice value={String(value)} label={label} onChange={onChange} />;
+  if (kind === 'library') return <LibraryChoice value={String(value)} label={label} onChange={onChange} />;
   const isNumber = kind === 'number' || op === 'inTheLast' || op === 'notInTheLast';
   return (
     <span class={`field ${isNumber ? 'short' : ''}`}>
@@ -70,23 +74,46 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
   );
 }
 
-function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
+type ChoiceProps = Pick<InputProps, 'label' | 'onChange'> & { readonly value: string };
+
+function PlaylistChoice({ value, label, onChange }: ChoiceProps) {
   const { value: all = [] } = usePlaylists();
   const names = new Set(
     inLibraryOrder(all)
       .filter(({ rules }) => rules === undefined)
       .map(({ name }) => name),
   );
+  return <NameChoice names={[...names.add(value)]} value={value} label={label} onChange={onChange} />;
+}
+
+/** A rule may spell its library in another way, or name one that has gone. */
+function LibraryChoice({ value, label, onChange }: ChoiceProps) {
+  const names = libraries.value.map(({ name }) => name);
+  const chosen = names.find((name) => libraryIdOf(name) === libraryIdOf(value)) ?? value;
+  const all = [...new Set([...names, chosen])];
+  return <NameChoice names={all} textOf={libraryName} value={chosen} label={label} onChange={onChange} />;
+}
+
+interface NameChoiceProps extends ChoiceProps {
+  readonly names: readonly string[];
+  readonly textOf?: (name: string) => string;
+}
+
+function NameChoice({ names, textOf = String, value, label, onChange }: NameChoiceProps) {
   return (
     <select
       class="button"
       required
       aria-label={label}
-      value={String(value)}
+      value={value}
       onChange={(event) => onChange(event.currentTarget.value)}
     >
       <option value="">{words.choose}</option>
-      {[...names.add(String(value))].map((name) => name !== '' && <option key={name}>{name}</option>)}
+      {names.filter(Boolean).map((name) => (
+        <option key={name} value={name}>
+          {textOf(name)}
+        </option>
+      ))}
     </select>
   );
 }

@@ -4,6 +4,7 @@ import { number } from '../../locales/format.ts';
 import { STRONG, strong } from '../../locales/shared/strong.ts';
 import { language } from '../../locales/language.ts';
 import { smartRules } from '../../locales/later-texts.ts';
+import { libraryName } from '../../state/library/library-name.ts';
 import type { Condition, Rule, Rules } from './rules.ts';
 import { isCondition, jointOf, orderName, rulesIn } from './rules.ts';
 
@@ -15,8 +16,10 @@ const lists = {
   any: new Intl.ListFormat(language, { type: 'disjunction' }),
 };
 
-const valuesOf = ({ value, field }: Condition): string[] =>
-  [value].flat().map((one) => (typeof one === 'number' && field !== 'year' ? number(one) : String(one)));
+function valuesOf({ value, field }: Condition): string[] {
+  if (field === 'library') return [libraryName(String(value))];
+  return [value].flat().map((one) => (typeof one === 'number' && field !== 'year' ? number(one) : String(one)));
+}
 
 function clauseOf(rule: Rule, who: Who): string {
   if (!isCondition(rule)) {

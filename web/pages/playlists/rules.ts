@@ -14,6 +14,7 @@ export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   albumHeard: 'date',
   artistHeard: 'date',
   playlist: 'playlist',
+  library: 'library',
   title: 'text',
   artist: 'text',
   albumArtist: 'text',
@@ -66,7 +67,7 @@ export type { FieldName };
 /** Fields that the editor offers. Rules from elsewhere may use the others, which then stay as they are. */
 export const OFFERED: readonly FieldName[] = [
   ...(['starred', 'genre', 'artist', 'album', 'title', 'year', 'plays', 'heard', 'added', 'rating', 'length'] as const),
-  ...(['playlist', 'composer', 'skips', 'bitrate', 'lyrics', 'cover', 'compilation'] as const),
+  ...(['playlist', 'library', 'composer', 'skips', 'bitrate', 'lyrics', 'cover', 'compilation'] as const),
   ...(['explicit', 'bpm', 'mood', 'comment', 'grouping', 'tagPath', 'files'] as const),
 ];
 
@@ -94,6 +95,7 @@ export const OPERATORS: Readonly<Record<(typeof KINDS)[FieldName], readonly Oper
   date: ['notInTheLast', 'inTheLast', 'since', 'before', 'between'],
   flag: ['is'],
   playlist: ['is', 'isNot'],
+  library: ['is', 'isNot'],
 };
 
 type One = string | number | boolean;

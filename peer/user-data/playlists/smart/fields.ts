@@ -38,6 +38,8 @@ export interface Facts extends Heard {
   readonly rating: number;
   /** Names of playlists that hold the song. */
   readonly playlists: readonly string[];
+  /** Ids of the libraries that have the song. */
+  readonly libraries: readonly number[];
   /** Plays of all songs of the album. */
   readonly album: Heard;
   /** Plays of all songs of the artist. */
@@ -85,7 +87,12 @@ interface PlaylistField extends Common {
   readonly of: (song: Facts) => readonly string[];
 }
 
-export type Field = TextField | NumberField | DateField | FlagField | PlaylistField;
+interface LibraryField extends Common {
+  readonly kind: 'library';
+  readonly of: (song: Facts) => readonly number[];
+}
+
+export type Field = TextField | NumberField | DateField | FlagField | PlaylistField | LibraryField;
 
 const tags = ({ file }: Facts): Tags => file.tags;
 const details = ({ file }: Facts): FileDetails => file.furtherDetails;
@@ -220,6 +227,7 @@ export const FIELDS = {
   },
 
   playlist: { kind: 'playlist', words: 'in playlist', of: ({ playlists }) => playlists },
+  library: { kind: 'library', words: 'library', of: ({ libraries }) => libraries },
 } as const satisfies { readonly [Name in FieldName]: Extract<Field, { readonly kind: FieldKind<Name> }> };
 
 export type { FieldName };

@@ -3,6 +3,7 @@
 import type { WallClock } from '../../../../lib/time.ts';
 import { plainName } from '../../../../lib/music/names.ts';
 import { fold } from '../../../../lib/music/fold.ts';
+import { libraryIdOf } from '../../../../lib/music/libraries.ts';
 import { type Facts, fieldOf } from './fields.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Condition, DateCondition, Day, NumberCondition, Rule, TextCondition } from './rules.ts';
@@ -42,6 +43,10 @@ function conditionOf(condition: Condition, today: number): Test {
         const value = field.of(facts);
         return test(value) && !(isLess && field.zeroIsUnknown && value === 0);
       };
+    }
+    case 'library': {
+      const id = libraryIdOf(condition.value as string);
+      return (facts) => field.of(facts).includes(id) === (condition.op === 'is');
     }
     case 'text':
     case 'playlist': {

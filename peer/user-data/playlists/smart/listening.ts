@@ -6,6 +6,7 @@ import type { WallClock } from '../../../../lib/time.ts';
 import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import { mostFilesOnOneComputer } from '../../../../storage/library/file-counts.ts';
 import type { Library } from '../../../../storage/library/library.ts';
+import { librariesOfTrack } from '../../../library/libraries.ts';
 import type { Facts, Heard } from './fields.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
@@ -94,6 +95,10 @@ class SongFacts implements Facts {
 
   get playlists(): readonly string[] {
     return this.#sources.playlists.get(this.#recording) ?? [];
+  }
+
+  get libraries(): readonly number[] {
+    return librariesOfTrack(this.#sources.library, this.file);
   }
 
   get album(): Heard {

@@ -4,12 +4,13 @@ import type { Steps } from '../../../../lib/async/in-turns.ts';
 import { updateSorted } from '../../../../lib/collections/sorted-update.ts';
 import type { LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../../storage/library/library.ts';
+import { changedRows as rowsWithOtherLibraries, type LibraryScope, within } from '../../../library/libraries.ts';
 import { limitOf, type Moment, Selection } from './evaluate.ts';
 import type { Facts } from './fields.ts';
 import { differences, factsFor, type Listening } from './listening.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 import type { Rules } from './rules.ts';
-import { usesTotals } from './sources.ts';
+import { usesAny, usesTotals } from './sources.ts';
 
 const SONGS_PER_STEP = 1_024;
 /** An update cannot be interrupted, so a larger change gets a new pass over the library instead. */
@@ -19,6 +20,8 @@ export interface Search extends Moment {
   readonly library: Library;
   readonly listening: Listening;
   readonly rules: Rules;
+  /** The libraries to search. Other songs count for nothing, not even for a percentage. Default: all. */
+  readonly scope?: LibraryScope | undefined;
 }
 
 /** The result of a search, with what the next one needs to update it. A row is a track's number in the library. */
@@ -37,8 +40,8 @@ export interface Matches {
 
 type Tracks = Pick<Matches, 'rows' | 'shared'>;
 
-/** @param options.before the result for the same library, rules and day
- *  @param options.onSong sees every song of a pass over the library */
+/** @param options.before the result for the same library, scope, rules and day
+ *  @param options.onSong sees every song of the scope during a pass over the library */
 export function* findMatches(
   search: Search,
   { before, onSong }: { readonly before?: Matches | undefined; readonly onSong?: (facts: Facts) => void },
@@ -52,7 +55,7 @@ export function* findMatches(
 }
 
 /** The rows whose facts may have changed; undefined if there are too many, or they are not known. */
-function changedRows({ library, listening, rules }: Search, before: Matches): ReadonlySet<number> | undefined {
+function changedRows({ library, listening, rules, scope }: Search, before: Matches): ReadonlySet<number> | undefined {
   const changes = library.changesSince(before.version);
   if (changes === undefined || library.recordings.linksVersion !== before.linksVersion) return undefined;
 
@@ -61,6 +64,7 @@ function changedRows({ library, listening, rules }: Search, before: Matches): Re
 
   const tracks = recordings.flatMap((id) => library.recordings.tracksOf(id)).flatMap((id) => library.song(id) ?? []);
   const rows = new Set([...changes.songs, ...tracks.map(({ row }) => row)]);
+  if (scope || usesAny(rules, 'library')) for (const row of rowsWithOtherLibraries(changes)) rows.add(row);
   if (usesTotals(rules)) {
     const played = tracks.flatMap(({ album, artists }) => [album?.of, ...artists.map(({ of }) => of)]);
     for (const group of new Set([...changes.albums, ...changes.artists, ...played]))
@@ -70,13 +74,17 @@ function changedRows({ library, listening, rules }: Search, before: Matches): Re
 }
 
 function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): Tracks {
-  const { library, listening, rules } = search;
+  const { library, listening, rules, scope } = search;
   const selection = new Selection(rules, search);
   const factsOf = factsFor(library, listening);
   const factsAt = remembering((row: number) => factsOf(library.trackAt(row) as LibrarySong));
   const numberAt = remembering((row: number) => selection.add(factsAt(row)));
 
-  const includes = (row: number): boolean => library.trackAt(row) !== undefined && selection.fits(factsAt(row));
+  const isInScope = within(library, scope).track;
+  const includes = (row: number): boolean => {
+    const track = library.trackAt(row);
+    return track !== undefined && isInScope(track) && selection.fits(factsAt(row));
+  };
   const compare = (a: number, b: number): number => selection.compare(numberAt(a), numberAt(b));
   const rows = updateSorted(before.rows, changed, { includes, compare });
   if (rows === before.rows) return { rows, shared: before.shared };
@@ -92,21 +100,28 @@ function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): 
 
 /** Songs that change between two steps are put right by the next update. */
 function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks> {
-  const { library, listening, rules } = search;
+  const { library, listening, rules, scope } = search;
   const selection = new Selection(rules, search);
   const factsOf = factsFor(library, listening);
 
   const found: number[] = [];
   const shared = new Map<number, SongId>();
-  let tested = 0;
-  for (const song of library.songs) {
+  const test = (song: LibrarySong): void => {
     const facts = factsOf(song);
     onSong?.(facts);
-    if (selection.fits(facts)) {
-      found[selection.add(facts)] = song.row;
-      if (facts.sharedRecording) shared.set(song.row, facts.sharedRecording);
-    }
-    if (++tested % SONGS_PER_STEP === 0) yield;
+    if (!selection.fits(facts)) return;
+    found[selection.add(facts)] = song.row;
+    if (facts.sharedRecording) shared.set(song.row, facts.sharedRecording);
+  };
+
+  let tested = 0;
+  let isInScope = within(library, scope).track;
+  for (const song of library.songs) {
+    if (isInScope(song)) test(song);
+    if (++tested % SONGS_PER_STEP !== 0) continue;
+    yield;
+    // The test of a scope is only valid until the library changes.
+    isInScope = within(library, scope).track;
   }
 
   // The selection sorts the indexes that `add` returned.

@@ -33,6 +33,8 @@ export const OPERATORS: Readonly<Record<Field['kind'], Readonly<Record<string, C
   },
   flag: { is: 'is' },
   playlist: { inPlaylist: 'is', notInPlaylist: 'isNot' },
+  // Navidrome's `library_id` is a number that only means something on its own server.
+  library: {},
 };
 
 /** End of an open range. Navidrome has no "at least", so a range up to this number says it. */
@@ -101,6 +103,9 @@ export const OURS = new Map<string, FieldName>(
 
 /** @throws PeerError BAD_USAGE */
 export function navidromeNameOf(field: FieldName): string {
+  if (field === 'library')
+    refuse('cannot export the library rule, because Navidrome has its own library IDs; remove it, or export as M3U');
+
   const names: Partial<Record<FieldName, string>> = NAMES;
   return names[field] ?? refuse(`cannot export this playlist: Navidrome has no rule for ${fieldOf(field).words}`);
 }

@@ -28,6 +28,9 @@ const TRUTHS = new Map([
   ['ismissing', false],
 ]);
 
+const LIBRARY_ID_ADVICE =
+  "; Navidrome's library IDs don't apply here, so remove library_id from the file and add a library rule after importing";
+
 type Fields = Readonly<Record<string, unknown>>;
 
 // --- reading
@@ -47,7 +50,10 @@ export function readNsp(bytes: Uint8Array): SmartFile {
   if (Number(refuseObjects(offset, 'offset') ?? 0) !== 0) unknown.add('offset');
   const group = all === undefined ? { any: readList(any, unknown) } : { all: readList(all, unknown) };
   const order = readOrder(file, unknown);
-  if (unknown.size > 0) refuse(`this playlist uses unsupported fields: ${[...unknown].join(', ')}`);
+  if (unknown.size > 0) {
+    const advice = unknown.has('library_id') ? LIBRARY_ID_ADVICE : '';
+    refuse(`this playlist uses unsupported fields: ${[...unknown].join(', ')}${advice}`);
+  }
 
   const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
   return {

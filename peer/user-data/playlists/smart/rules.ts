@@ -36,6 +36,8 @@ export type DateCondition =
   | { readonly field: FieldOf<'date'>; readonly op: 'between'; readonly value: readonly [Day, Day] };
 type FlagCondition = { readonly field: FieldOf<'flag'>; readonly op: 'is'; readonly value: boolean };
 type PlaylistCondition = { readonly field: 'playlist'; readonly op: 'is' | 'isNot'; readonly value: string };
+/** The value is a name, as in a person's limit, so the rule applies again if a library of that name returns. */
+type LibraryCondition = { readonly field: 'library'; readonly op: 'is' | 'isNot'; readonly value: string };
 /** Asks whether a song has the field at all. */
 type ExistsCondition = { readonly field: FieldOf<'text' | 'number'>; readonly op: 'exists'; readonly value: boolean };
 export type Condition =
@@ -44,6 +46,7 @@ export type Condition =
   | DateCondition
   | FlagCondition
   | PlaylistCondition
+  | LibraryCondition
   | ExistsCondition;
 
 /** A group of rules, with at least one in it. */
@@ -51,7 +54,7 @@ export type Group = { readonly all: readonly Rule[] } | { readonly any: readonly
 export type Rule = Group | Condition;
 
 export interface Order {
-  readonly by: Exclude<FieldName, 'playlist'> | 'random';
+  readonly by: Exclude<FieldName, 'playlist' | 'library'> | 'random';
   readonly descending: boolean;
 }
 
@@ -144,6 +147,7 @@ const OPERATORS: Readonly<Record<Field['kind'], Readonly<Record<string, typeof T
   },
   flag: { is: FLAG },
   playlist: { is: TEXT, isNot: TEXT },
+  library: { is: TEXT, isNot: TEXT },
 };
 
 /** @throws PeerError BAD_USAGE */
@@ -156,7 +160,7 @@ export function decodeCondition({ field: name, op, value, ...rest }: Readonly<Re
   return { field: name, op, value } as Condition;
 }
 
-const { playlist: _, ...SORTED_BY } = { random: true, ...FIELDS };
+const { playlist: _playlist, library: _library, ...SORTED_BY } = { random: true, ...FIELDS };
 
 function decodeOrder(value: unknown): Rules['order'] {
   if (value === undefined) return DEFAULT_ORDER;

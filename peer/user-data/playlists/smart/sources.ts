@@ -30,6 +30,10 @@ export const usesAny = (rules: Rules, ...fields: readonly FieldName[]): boolean 
 export const usesTotals = (rules: Rules): boolean =>
   usesAny(rules, 'albumPlays', 'albumHeard', 'artistPlays', 'artistHeard');
 
+/** The names of the libraries that the rules refer to. */
+export const librariesIn = (rules: Rules): readonly string[] =>
+  conditionsOf(rules).flatMap((condition) => (condition.field === 'library' ? condition.value : []));
+
 export function sourcesOf(stored: unknown): RuleSources {
   try {
     const rules = decodeRules(stored);

@@ -43,6 +43,8 @@ function sentencesOf(name: FieldName, words: string): Sentence[] {
       return [say(words, 'is', true), say(field.not, 'is', false)];
     case 'playlist':
       return [say(`${words} …`, 'is'), say(`not ${words} …`, 'isNot')];
+    case 'library':
+      return [say(`${words} is not …`, 'isNot'), say(`${words} is …`, 'is')];
     case 'text':
       return [
         ...there,
@@ -161,7 +163,7 @@ function valueWords(value: string | number, field: FieldName, op: string): strin
 const ORDERS = new Map<string, Order>();
 for (const by of FIELD_NAMES) {
   const { kind, words, also = words } = fieldOf(by);
-  if (by === 'playlist') continue;
+  if (by === 'playlist' || by === 'library') continue;
   const up = { by, descending: false };
   const down = { by, descending: true };
   if (kind === 'date') ORDERS.set(`last ${also}`, down).set(`last ${words}`, down).set(`${words} longest ago`, up);

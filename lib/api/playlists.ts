@@ -390,7 +390,16 @@ export const playlistRoutes = {
     summary: 'Preview the songs that smart playlist rules would match, without saving them',
     audience: 'member',
     scope: 'limit',
-    body: input({ profile, rules }, { limit: paging.limit }),
+    body: input(
+      { profile, rules },
+      {
+        limit: paging.limit,
+        playlist: {
+          ...idOf<PlaylistId>(),
+          description: "The playlist that is being edited. Its owner's listening and libraries then count.",
+        },
+      },
+    ),
     response: PreviewSchema,
   },
   'POST /api/playlists/:id/delete': {

@@ -16,7 +16,8 @@ appTest("the rule editor offers the house's libraries, and knows them in any spe
 
   const page = await watch.visit(`${peer.httpUrl}/playlists/smart`, { name: 'Anna', device: PHONE });
   const choice = page.locator('.rule').getByRole('combobox', { name: 'Library', exact: true });
-  const offered = (...names: string[]) => eventually(() => choice.locator('option:not([value=""])').allTextContents(), names);
+  const offered = (...names: string[]) =>
+    eventually(() => choice.locator('option:not([value=""])').allTextContents(), names);
   await page.getByRole('button', { name: 'Remove rule' }).first().click();
   t.equal(await choice.count(), 0, 'the editor adds no library by itself');
 
@@ -24,7 +25,6 @@ appTest("the rule editor offers the house's libraries, and knows them in any spe
   t.strictSame(...(await offered('Music', 'Books', 'Kids')));
   await choice.selectOption('Kids');
   await page.getByText('Matching songs: 4 of 10').waitFor();
-await page.screenshot({ path: '/tmp/smart-en.png' }); //PROBE
   await page.locator('.editor-foot [type=submit]').click();
   await page.getByText('Ducklings 1').waitFor();
   t.match(await page.locator('.in-words').innerText(), 'Songs in the library Kids.');
@@ -39,5 +39,4 @@ await page.screenshot({ path: '/tmp/smart-en.png' }); //PROBE
     t.strictSame(...(await offered('Music', 'Books', 'Kids', ...more)));
     t.equal(await choice.inputValue(), chosen);
   }
-const es = await watch.visit(`${peer.httpUrl}/playlists/${(await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Sin libros', rules: { all: [{ field: 'library', op: 'isNot', value: 'Books' }] } })).json.id}?rules`, { name: 'Anna', device: { ...PHONE, locale: 'es', viewport: { width: 360, height: 740 } } }); await es.locator('.preview-count').waitFor(); await es.screenshot({ path: '/tmp/smart-es.png' }); //PROBE
 });

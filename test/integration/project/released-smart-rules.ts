@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
-import { ALARM, albumIn, alarmsOn, change } from '../../fixtures/houses/kept-albums.ts';
+import { albumIn, change } from '../../fixtures/houses/kept-albums.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, TENTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -28,5 +28,4 @@ t.test('0.10 shows no wrong songs for a library rule, and its edits keep the rul
   const restored = await old.api.post(`playlists/${id}/restore`, {});
   await settled(desk, old.api);
   t.has(await desk.api.get(`playlists/${restored.id}`), { name: 'Lullabies', songs: 3, rules: stored });
-await desk.api.act('alarms', { ...ALARM, music: `playlist:${restored.id}` }); await settled(desk, old.api); console.log(await alarmsOn(old.api).catch(String), await old.api.get('home?profile=Anna').then(()=>'home ok', String), await old.api.get('status').then(()=>'status ok', String)); //PROBE
 });

@@ -7,6 +7,7 @@ import { album } from '../../fixtures/collections/files.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
+import { ALARM } from '../../fixtures/houses/kept-albums.ts';
 import { PASSWORD, privateHouse } from '../../fixtures/private-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, networkNamed } from '../../fixtures/whole-peer.ts';
@@ -55,15 +56,34 @@ t.test('a preview lists and counts within the limits of both the caller and the 
       { field: 'title', op: 'is', value: 'Hen' },
     ],
   };
-  const preview = async (by: Caller, profile: string): Promise<object> => {
-    const { json } = await by.ask('POST /api/playlists/preview', { body: { profile, rules, limit: 9 } });
+  const create = async (by: Caller, profile: string): Promise<string> =>
+    (await by.ask('POST /api/playlists', { body: { profile, name: `Draft of ${profile}`, rules } })).json.id;
+  const preview = async (by: Caller, profile: string, playlist?: string): Promise<object> => {
+    const { json } = await by.ask('POST /api/playlists/preview', { body: { profile, playlist, rules, limit: 9 } });
     return { ...json, songs: json.songs.map((song: any) => song?.title) };
   };
   const limited = { total: 1, durationMs: 1_000, songs: ['Hen'], fitting: 1, left: [0, 1], library: 3 };
   t.strictSame(await preview(ben, 'Ben'), limited);
-  t.strictSame(await preview(ben, 'Nora'), limited);
-  t.strictSame(await preview(nora, 'Ben'), limited);
+  t.strictSame(await preview(ben, 'Ben', await create(nora, 'Nora')), limited);
+  t.strictSame(await preview(nora, 'Nora', await create(ben, 'Ben')), limited);
   t.has(await preview(nora, 'Nora'), { total: 4, left: [3, 1], library: 6 });
+});
+
+t.test("a preview of someone's playlist doesn't reveal their private listening", async (t) => {
+  const all = { all: [{ field: 'year', op: 'atLeast', value: 0 }] };
+  const { id } = (await ben.ask('POST /api/playlists', { body: { profile: 'Ben', name: 'All', rules: all } })).json;
+  const body = { profile: 'Nora', playlist: id, rules: { ...all, order: [{ by: 'plays' }] } };
+  t.equal((await nora.ask('POST /api/playlists/preview', { body })).status, 200);
+  await ben.ask('POST /api/privacy', { body: { profile: 'Ben', privateListening: true } });
+  t.equal((await nora.ask('POST /api/playlists/preview', { body })).status, 403);
+});
+
+t.test("a rule of a newer version doesn't break the list of alarms", async (t) => {
+  const rules = { all: [{ field: 'weather', op: 'is', value: 'rain' }] };
+  const who = await peer.core.person('Nora');
+  const { id } = await peer.core.people(({ playlists }) => playlists.create(who, { name: 'Rain', rules }));
+  await nora.ask('POST /api/alarms', { body: { ...ALARM, profile: 'Nora', music: `playlist:${id}` } });
+  t.match((await nora.ask('GET /api/alarms', { query: { profile: 'Nora' } })).json, [{ musicName: 'Rain' }]);
 });
 
 t.test('a typed library rule must name a library, and applies again after a restore', async (t) => {

@@ -60,9 +60,11 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   const typedName = useSignal<string | undefined>(undefined);
   const nameNow = (): string => typedName.value ?? existing?.name ?? (query['name'] || words.newName);
   const { isBusy, attempt, fault } = useAttempt();
+
   const owner = existing?.owner ?? profile.value;
   const draft = rules.value;
-  const result = usePreview(draft, owner);
+  const othersPlaylist = owner === profile.value ? undefined : existing?.id;
+  const result = usePreview(draft, othersPlaylist);
 
   const change = (part: Partial<Rules>): void => void (rules.value = { ...rules.value, ...part });
   const regroup = (group: Group): void => {
@@ -141,7 +143,13 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
           </span>
         </div>
       </div>
-      <Preview preview={result.value?.preview} rules={completeRules} name={nameNow()} href={backHref} owner={owner} />
+      <Preview
+        preview={result.value?.preview}
+        rules={completeRules}
+        name={nameNow()}
+        href={backHref}
+        playlist={othersPlaylist}
+      />
       <GenreNames />
     </form>
   );
@@ -200,21 +208,22 @@ interface PreviewProps {
   readonly rules: Rules | undefined;
   readonly name: string;
   readonly href: string;
-  readonly owner: string;
+  /** Id of the playlist, if it is someone else's. */
+  readonly playlist: string | undefined;
 }
 
 const PREVIEW_SONGS = 6;
 /** The most songs that the preview's Play button requests. */
 const PLAYED_SONGS_MAX = 1_000;
 
-function Preview({ preview, rules, name, href, owner }: PreviewProps) {
+function Preview({ preview, rules, name, href, playlist }: PreviewProps) {
   if (preview === undefined) return <div class="preview" aria-busy="true" />;
   const songs = preview.songs.filter((song) => song !== null);
 
   const play = (at: number): Promise<void> => {
     // The last preview stays on screen while the rules are incomplete. The server then rejects this request.
     const response = api('POST /api/playlists/preview', {
-      body: { profile: owner, rules: rules as Rules, limit: PLAYED_SONGS_MAX },
+      body: { profile: profile.value, playlist, rules: rules as Rules, limit: PLAYED_SONGS_MAX },
     });
     const source = { name, href };
     return playWhenLoaded(response.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
@@ -254,7 +263,7 @@ interface PreviewResult {
 const PAUSE_MS = 250;
 
 /** Loads the songs that match the rules. Only one request runs at a time, since each searches the whole library. */
-function usePreview(rules: Rules, owner: string) {
+function usePreview(rules: Rules, playlist: string | undefined) {
   const result = useSignal<PreviewResult | undefined>(undefined);
   const latest = useRef(rules);
   const isLoading = useRef(false);
@@ -268,7 +277,7 @@ function usePreview(rules: Rules, owner: string) {
     isLoading.current = true;
     try {
       const preview = await api('POST /api/playlists/preview', {
-        body: { profile: owner, rules: wanted, limit: PREVIEW_SONGS },
+        body: { profile: profile.value, playlist, rules: wanted, limit: PREVIEW_SONGS },
       });
       const left = new Map(conditionsOf(requested).map((condition, i) => [condition, preview.left[i] ?? 0]));
       result.value = { preview, counts: { left, library: preview.library } };

@@ -10,7 +10,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { PlaylistContents, ShownItem } from '../user-data/playlists/contents.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
-import type { SmartLists } from '../user-data/smart-lists.ts';
+import type { SmartLists } from './smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type LibraryScope, scopeKey } from './libraries.ts';
 import { songWithin } from './scope.ts';

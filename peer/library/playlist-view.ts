@@ -14,7 +14,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import type { ShownItem } from '../user-data/playlists/contents.ts';
 import { type CalledSong, calledSongOf } from '../user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
-import type { SmartLists } from '../user-data/smart-lists.ts';
+import type { SmartLists } from './smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type LibraryScope, scopeKey } from './libraries.ts';
 import { coversOf, type Totals } from './playlist-totals.ts';

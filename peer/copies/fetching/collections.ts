@@ -2,7 +2,6 @@
 import type { Collection } from '../../../lib/api/copies.ts';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import type { SmartLists } from '../../user-data/smart-lists.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 
@@ -16,7 +15,7 @@ export interface Contents {
 export interface CollectionSources {
   readonly library: Library;
   readonly people: People;
-  readonly smartLists: Pick<SmartLists, 'songs'>;
+  readonly smartLists: { songs(id: PlaylistId): Promise<readonly SongId[]> };
 }
 
 /** @returns undefined if the collection doesn't exist */

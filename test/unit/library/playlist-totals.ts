@@ -8,7 +8,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ITEM, ITEM_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { Position } from '../../../peer/user-data/playlists/position.ts';
-import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
+import { SmartLists } from '../../../peer/library/smart-lists.ts';
 import type { Correction } from '../../../storage/library/correction.ts';
 import { mergedAs, splitAs } from '../../../storage/library/manual-grouping.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';

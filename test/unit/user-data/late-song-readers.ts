@@ -5,7 +5,7 @@ import { missingItems } from '../../../peer/features/wishlist/wishlists.ts';
 import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import { playlistBackup } from '../../../peer/user-data/playlists/playlist-backup.ts';
 import { PLAYLIST_LINE } from '../../../peer/user-data/playlists/playlist-line.ts';
-import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
+import { SmartLists } from '../../../peer/library/smart-lists.ts';
 import { hiddenTracks } from '../../../peer/library/unwanted.ts';
 import { anna, importingComputer } from '../../fixtures/parts/importing-computer.ts';
 import { audioNamed, file } from '../../fixtures/parts/library.ts';

@@ -6,7 +6,7 @@ import { LIBRARY_FILES, LIBRARY_FILES_KEY } from '../../../lib/protocol/folder-r
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { parseCondition } from '../../../peer/user-data/playlists/smart/words.ts';
-import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
+import { SmartLists } from '../../../peer/library/smart-lists.ts';
 import { VisibleChanges } from '../../../peer/user-data/visible-changes.ts';
 import { file, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
 import { HERE, peopleInMemory } from '../../fixtures/parts/people.ts';

@@ -2,8 +2,8 @@
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { inTurns } from '../../../lib/async/in-turns.ts';
-import type { Listening } from '../../../peer/user-data/playlists/smart/listening.ts';
-import { findMatches, type Matches } from '../../../peer/user-data/playlists/smart/matches.ts';
+import type { Listening } from '../../../peer/library/smart-facts.ts';
+import { findMatches, type Matches } from '../../../peer/library/smart-matches.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
 import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';

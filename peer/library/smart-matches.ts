@@ -1,16 +1,16 @@
 // Finds the songs of one smart playlist. After a change, only the songs that it concerns are tested again.
-import type { SongId } from '../../../../lib/ids.ts';
-import type { Steps } from '../../../../lib/async/in-turns.ts';
-import { updateSorted } from '../../../../lib/collections/sorted-update.ts';
-import type { LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
-import type { Library } from '../../../../storage/library/library.ts';
-import { changedRows as rowsWithOtherLibraries, type LibraryScope, within } from '../../../library/libraries.ts';
-import { limitOf, type Moment, Selection } from './evaluate.ts';
-import type { Facts } from './fields.ts';
-import { differences, factsFor, type Listening } from './listening.ts';
-import { remembering } from '../../../../lib/collections/remembering.ts';
-import type { Rules } from './rules.ts';
-import { usesAny, usesTotals } from './sources.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { Steps } from '../../lib/async/in-turns.ts';
+import { updateSorted } from '../../lib/collections/sorted-update.ts';
+import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { changedRows as rowsWithOtherLibraries, type LibraryScope, within } from './libraries.ts';
+import { limitOf, type Moment, Selection } from '../user-data/playlists/smart/evaluate.ts';
+import type { Facts } from '../user-data/playlists/smart/fields.ts';
+import { differences, factsFor, type Listening } from './smart-facts.ts';
+import { remembering } from '../../lib/collections/remembering.ts';
+import type { Rules } from '../user-data/playlists/smart/rules.ts';
+import { usesAny, usesTotals } from '../user-data/playlists/smart/sources.ts';
 
 const SONGS_PER_STEP = 1_024;
 /** An update cannot be interrupted, so a larger change gets a new pass over the library instead. */

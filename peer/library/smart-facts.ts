@@ -1,14 +1,14 @@
 // One person's plays, likes, ratings and playlists at one moment, as the rules of smart playlists see them.
 import { isDeepStrictEqual } from 'node:util';
-import { LayeredMap } from '../../../../lib/collections/layered-map.ts';
-import type { SongId } from '../../../../lib/ids.ts';
-import type { WallClock } from '../../../../lib/time.ts';
-import type { Album, Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
-import { mostFilesOnOneComputer } from '../../../../storage/library/file-counts.ts';
-import type { Library } from '../../../../storage/library/library.ts';
-import { librariesOfTrack } from '../../../library/libraries.ts';
-import type { Facts, Heard } from './fields.ts';
-import { remembering } from '../../../../lib/collections/remembering.ts';
+import { LayeredMap } from '../../lib/collections/layered-map.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Album, Artist, LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import { mostFilesOnOneComputer } from '../../storage/library/file-counts.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { librariesOfTrack } from './libraries.ts';
+import type { Facts, Heard } from '../user-data/playlists/smart/fields.ts';
+import { remembering } from '../../lib/collections/remembering.ts';
 
 const NEVER: Heard = { plays: 0, heardAt: 0 };
 

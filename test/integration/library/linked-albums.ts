@@ -60,13 +60,19 @@ t.test('a linked album is in every folder and library that leads to it', async (
   await fill(folders.music, { 'Albums/Estuary/Sand.wav': song('Estuary', 'Sand', 4) });
   t.same(...(await eventually(async () => (await shownOn(desk)).includes('Kids/Estuary/Sand.wav'), true)));
 
-  await rm(join(folders.music, 'Kids/Estuary'));
+  // The library follows its folder, although most of its songs are linked.
+  await rename(join(folders.music, 'Kids'), join(folders.music, 'Small'));
+  const isFollowed = async (): Promise<boolean> => JSON.stringify(await desk.api.get('folders')).includes('Small');
+  t.same(...(await eventually(isFollowed, true)));
+  await expectLibraries(t, desk, { Christmas: ['Bells'], Kids: ['Estuary', 'Farmyard'] });
+
+  await rm(join(folders.music, 'Small/Estuary'));
   await expectLibraries(t, desk, { Music: ['Estuary'], Christmas: ['Bells'], Kids: ['Farmyard'] });
-  await link(folders, 'Kids/Best', 'Best of');
+  await link(folders, 'Small/Best', 'Best of');
   await expectLibraries(t, desk, { Music: ['Estuary'], Christmas: ['Bells'], Kids: ['Bells', 'Farmyard'] });
 
   await desk.peer.stop();
-  await rm(join(folders.music, 'Kids/Best'));
+  await rm(join(folders.music, 'Small/Best'));
   await link(folders, 'Christmas/Estuary', 'Albums/Estuary');
   desk = await computer(t, 'desk', folders);
   await expectLibraries(t, desk, { Christmas: ['Bells', 'Estuary'], Kids: ['Farmyard'] });

@@ -7,6 +7,7 @@ import type { EntryTest } from '../../lib/playback/next.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { librariesCovered } from '../library/libraries.ts';
+import { scopeOf } from '../library/scope.ts';
 import { hasOnlyBooks } from '../library/selections.ts';
 import type { RadioQuery, Suggestions } from '../recommendations/suggestions.ts';
 import { Unwanted } from '../library/unwanted.ts';
@@ -122,7 +123,9 @@ export class MoreSongs {
   }
 
   async #similar(query: RadioQuery): Promise<readonly Pick<QueueEntry, 'song' | 'reason'>[]> {
-    const found = await this.#options.suggestions.radio(query).catch((error: unknown) => {
+    // Seeds outside the owner's limit aren't found.
+    const scoped = { ...query, scope: await this.#options.people((people) => scopeOf(people, query.profile)) };
+    const found = await this.#options.suggestions.radio(scoped).catch((error: unknown) => {
       // The seeds were deleted.
       if (codeOf(error) === 'NOT_FOUND') return [];
       throw error;

@@ -10,6 +10,7 @@ import { OUTAGE_ACTIONS } from './actions/outages.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
 import { REPLACED_DISK_ACTIONS } from './actions/replaced-disks.ts';
 import { REST_ACTIONS } from './actions/rest.ts';
+import { LIBRARY_ACTIONS } from './actions/libraries.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
 import { SLOW_WRITE_ACTIONS } from './actions/slow-writes.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
@@ -144,6 +145,7 @@ export const TRAVEL_ACTIONS: Actions = {
   ...MARK_ACTIONS,
   ...PHONE_ACTIONS,
   ...VISIT_ACTIONS,
+  ...LIBRARY_ACTIONS,
 };
 
 export const ACTIONS: Actions = {

@@ -239,6 +239,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'markApart',
       'moveOut',
       'addToPlaylistLate',
+      'renameLibraryFolder',
     ],
     rules: ['loss', 'privacy'],
   },

@@ -54,6 +54,14 @@ t.test("a missing backup folder on the cache's drive makes no song safe that has
   t.match(storyText(outcome), /is added on (\w+)\.[^]* \1 breaks down[^]* on its own disk/);
 });
 
+t.test('a library follows its folder through renames and restarts, on every computer', async (t) => {
+  const renames = [1, 2, 3].map((taste) => ({ action: 'renameLibraryFolder', taste, isHurried: false }));
+  const story = [...['addComputer', 'addAlbum', 'addComputer'].map(calm), ...renames, calm('restartAll')];
+  const outcome = await play(story, { isScripted: true });
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  for (const told of ['is renamed.', 'is renamed overnight.']) t.match(storyText(outcome), told);
+});
+
 /** A step that takes this disk if it can. */
 function stepWith(action: string, disk = 'RED'): Step {
   const disks = ['BLUE', 'GREEN', 'RED'].map((name) => ({ disk: name }));

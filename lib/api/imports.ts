@@ -258,7 +258,7 @@ export const playlistFileRoutes = {
   'POST /api/songs/paths': {
     summary: 'Get the file paths of songs on this computer, for local players',
     audience: 'owner',
-    scope: 'none',
+    scope: 'limit',
     body: input({ songs: songIds }),
     response: PathsSchema,
   },

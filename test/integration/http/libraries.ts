@@ -163,12 +163,13 @@ t.test('search finds everything that the person may use', async (t) => {
   t.equal((await ben.ask('GET /api/search', { query: { q: 'thing' } })).total, SONGS_MIN + 2);
 });
 
-t.test('direct links and likes are not filtered', async (t) => {
+t.test('direct links and likes stay within the limit', async (t) => {
   const { id, albumId, artists } = songIn('music');
   t.equal((await ben.caller.ask('GET /api/songs/:id', { params: { id } })).status, 404);
-  t.equal((await ben.ask('GET /api/albums/:id', { params: { id: albumId! } })).tracks.length, SONGS_MIN + 2);
-  t.equal((await ben.ask('GET /api/artists/:id', { params: { id: artists![0]!.id } })).albums.length, 1);
-  t.equal(librariesIn(await ben.ask('GET /api/stars', { query: { profile: 'Ben' } })), ALL);
+  t.equal((await ben.caller.ask('GET /api/albums/:id', { params: { id: albumId! } })).status, 404);
+  t.equal((await ben.caller.ask('GET /api/artists/:id', { params: { id: artists![0]!.id } })).status, 404);
+  const { stars, ...named } = await ben.ask('GET /api/stars', { query: { profile: 'Ben' } });
+  t.equal(librariesIn([named, stars.map(({ song }: any) => song)]), 'kids');
 });
 
 const ALBUM_LISTS = ['newest', 'alphabeticalByName', 'starred', 'highest'];

@@ -12,7 +12,6 @@ import type { HouseQueue } from '../../playback/remote.ts';
 import { isParty } from '../../user-data/party.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import type { RequestScope } from '../request-scope.ts';
-import { found } from '../shared.ts';
 import { devicesOf, isSpeaker, queuesFor } from './device-access.ts';
 import { type ScopedCaller, viewerOf } from './viewers.ts';
 
@@ -60,7 +59,9 @@ export class PlaybackAccess {
 
   /** Like `findId`. @throws PeerError NOT_FOUND, as for a song that doesn't exist */
   async id(id: SongId): Promise<SongId> {
-    return found(await this.findId(id), 'song');
+    const allowed = await this.findId(id);
+    if (allowed === undefined) throw new PeerError('NOT_FOUND', 'there is no such song');
+    return allowed;
   }
 
   /** @returns null for a song that nobody has, or that the person may not hear */

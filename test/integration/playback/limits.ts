@@ -65,9 +65,9 @@ async function reached({ id, cover }: typeof adult): Promise<string[]> {
 }
 
 const EVERY_WAY = 'song shortId audio playUrl lyrics cover stream download appLyrics appCover'.split(' ');
-const hears = async (t: Test, song: typeof adult, claim?: string) =>
+const hears = async (t: Test, song: typeof adult, claim = song.title) =>
   t.strictSame(await reached(song), EVERY_WAY, claim);
-const hearsNothingOf = async (t: Test, song: typeof adult, claim?: string) =>
+const hearsNothingOf = async (t: Test, song: typeof adult, claim = song.title) =>
   t.strictSame(await reached(song), [], claim);
 
 t.afterEach(async () => {

@@ -83,12 +83,15 @@ export const GenreSchema = object(
 );
 export type GenreJson = Infer<typeof GenreSchema>;
 
-const LibrarySchema = object({
-  id: { ...count, description: 'The same on every computer: 1 for Music, 2 for Books, and a hash of any other name' },
-  name: { ...text, description: 'In English for Music and Books' },
-  kind: choice(['music', 'books', 'named']),
-  songs: count,
-});
+const LibrarySchema = object(
+  {
+    id: { ...count, description: 'The same on every computer: 1 for Music, 2 for Books, and a hash of any other name' },
+    name: { ...text, description: 'In English for Music and Books' },
+    kind: choice(['music', 'books', 'named']),
+    songs: count,
+  },
+  { hasBooks: { ...flag, description: 'Present if a named library has audiobooks or podcasts' } },
+);
 export type LibraryJson = Infer<typeof LibrarySchema>;
 
 const DecadeSchema = object({

@@ -1,6 +1,6 @@
 // Plays, skips, bookmarks and listening history.
 import { HISTORY_ITEMS_MAX, PLACES_MAX } from '../limits.ts';
-import { count, id, networkTag, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
+import { count, id, libraryId, networkTag, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
 import { array, extensible, flag, type Infer, input, integer, nullable, object } from './schema.ts';
@@ -44,6 +44,11 @@ const PlaysSchema = object({
 });
 
 const limit = integer({ minimum: 1, maximum: HISTORY_ITEMS_MAX, description: 'Length of each list. Default: 20.' });
+
+const recentLibrary = {
+  ...libraryId,
+  description: `${libraryId.description} Music includes Books here. Playlists and stations are always listed.`,
+};
 
 const RecentSourceSchema = object(
   {
@@ -201,7 +206,7 @@ export const playRoutes = {
     summary: 'List the songs and albums that a profile has played, most recent first',
     audience: 'listener',
     scope: 'chosen',
-    query: input({ profile }, { limit }),
+    query: input({ profile }, { limit, library: recentLibrary }),
     response: RecentSchema,
   },
   'GET /api/history/top': {
@@ -213,6 +218,7 @@ export const playRoutes = {
       {
         from: { ...time, description: 'Start of the period, in milliseconds since the Unix epoch. Default: no start.' },
         to: { ...time, description: 'End of the period (exclusive). Default: no end.' },
+        library: libraryId,
         limit,
       },
     ),

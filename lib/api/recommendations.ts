@@ -131,7 +131,7 @@ export const recommendationRoutes = {
     audience: 'listener',
     scope: 'chosen',
     params: ArtistParamsSchema,
-    query: input({}, listOptions),
+    query: input({}, { ...listOptions, library: libraryId }),
     response: array(SongSchema),
   },
   'POST /api/radio': {

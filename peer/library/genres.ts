@@ -4,6 +4,7 @@ import type { Genre } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { followingByKey } from './following.ts';
 import { type LibraryScope, scopeKey, SCOPES_MAX, within } from './libraries.ts';
+import { genresOn } from './partial-albums.ts';
 import { albumCountsByGenre, selectAlbums } from './selections.ts';
 
 interface Genres {
@@ -20,8 +21,8 @@ function countWithin(library: Library, libraries: LibraryScope): Genres {
 
   for (const row of library.rowsWhere(within(library, libraries).track))
     for (const { of } of library.glanceAtRow(row).genres) count(songs, of);
-  for (const { genreLists } of selectAlbums(library, 'name', { libraries }))
-    for (const genre of new Set(genreLists.flat().map(({ of }) => of))) count(albums, genre);
+  for (const album of selectAlbums(library, 'name', { libraries }))
+    for (const genre of new Set(genresOn(library, libraries, album))) count(albums, genre);
 
   return {
     all: library.genres.filter((genre) => songs.has(genre)),

@@ -1,5 +1,5 @@
 // One person's listening history: what they played last, and what they played most in a period.
-// Songs that are no longer in the library are left out.
+// Songs that are no longer in the library, or aren't in the listed libraries, are left out.
 import type { RecentJson, TopJson } from '../../lib/api/plays.ts';
 import { Ranking, type Scored } from '../../lib/collections/ranking.ts';
 import type { SongId } from '../../lib/ids.ts';
@@ -9,13 +9,16 @@ import { albumOrOthersWith } from '../../storage/library/other-songs.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { type TimesOfSongs, UNDATED_BEFORE } from '../user-data/play.ts';
 import { toAlbumJson, toArtistJson } from './album-json.ts';
+import { scopeKey } from './libraries.ts';
 import { albumCounter, countWithin, type Period, tally, totalsCounter } from './play-tallies.ts';
+import { type Scope, songWithin } from './scope.ts';
 import { type SongJsonOptions, toSongJson } from './song-json.ts';
 
 const FIRST_BATCH = 128;
 
 interface ListOptions extends SongJsonOptions {
   readonly limit: number;
+  readonly scope: Scope;
 }
 
 /** The songs with a dated play, scored by their latest. Few are usually needed, so they are sorted in growing batches. */
@@ -32,16 +35,24 @@ export function* latestFirst(history: TimesOfSongs): Generator<Scored<SongId>> {
 
 /** @param plays by stored id, so that each song is shown on the album that it was played from */
 export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): RecentJson {
-  const { library, limit } = options;
+  const { library, limit, scope } = options;
+  const listedAs = (id: SongId): SongId | undefined =>
+    songWithin(library, scope.listed, library.recordings.trackOf(id));
+
   let first = Infinity;
-  plays.forEach((times) => (first = Math.min(first, times.find((at) => at >= UNDATED_BEFORE) ?? Infinity)));
+  plays.forEach((times, id) => {
+    const at = times.find((one) => one >= UNDATED_BEFORE) ?? Infinity;
+    if (at < first && listedAs(id)) first = at;
+  });
 
   const songs = new Map<SongId, RecentJson['songs'][number]>();
   const albums = new Set<Album>();
   for (const { thing: id, score: at } of latestFirst(plays)) {
     if (songs.size === limit && albums.size === limit) break;
 
-    const track = library.recordings.trackOf(id);
+    const track = listedAs(id);
+    if (track === undefined) continue;
+
     const album = albums.size < limit ? albumOrOthersWith(library, track) : undefined;
     if (album) albums.add(album);
 
@@ -54,7 +65,7 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   return {
     firstPlayedAtMs: first === Infinity ? null : first,
     songs: [...songs.values()],
-    albums: Array.from(albums, (album) => toAlbumJson(album, library, undefined)),
+    albums: Array.from(albums, (album) => toAlbumJson(album, library, scope.limit)),
   };
 }
 
@@ -70,26 +81,33 @@ export async function mostPlayedIn(
   plays: { readonly person: Profile; readonly byRecording: TimesOfSongs; readonly byStoredId: TimesOfSongs },
   options: ListOptions,
 ): Promise<TopJson> {
-  const { library, limit } = options;
+  const { library, limit, scope } = options;
   const { person, byRecording, byStoredId } = plays;
-  const playedFrom = albumCounter(`from ${person}`, (id) => [library.song(library.recordings.trackOf(id))?.album?.of]);
-  const albums = highest(await tally(library, { history: byStoredId, period }, playedFrom), limit);
-  const totals = await tally(library, { history: byRecording, period }, totalsCounter(library, person));
+  const key = `${person} ${scopeKey(scope.listed)}`;
+  const listedAs = (id: SongId): SongId | undefined => songWithin(library, scope.listed, id);
 
-  const songs = new Ranking<SongId>({ limit, idOf: (id) => id, isListed: (id) => library.song(id) !== undefined });
+  const playedFrom = albumCounter(`from ${key}`, (id) => {
+    const track = listedAs(library.recordings.trackOf(id));
+    return [track && library.song(track)?.album?.of];
+  });
+  const albums = highest(await tally(library, { history: byStoredId, period }, playedFrom), limit);
+  const totals = await tally(library, { history: byRecording, period }, totalsCounter(library, `own ${key}`, listedAs));
+
+  const isListed = (id: SongId): boolean => library.song(id) !== undefined && listedAs(id) !== undefined;
+  const songs = new Ranking<SongId>({ limit, idOf: (id) => id, isListed });
   byRecording.forEach((times, id) => songs.offer(id, countWithin(times, period)));
 
   return {
     plays: totals.plays,
     durationMs: totals.durationMs,
     songs: songs.best().flatMap(({ id, score: times }) => {
-      const song = toSongJson(id as SongId, options);
+      const song = toSongJson(listedAs(id as SongId) as SongId, options);
       return song ? [{ song, times }] : [];
     }),
     artists: highest(totals.artists, limit).map(({ thing, score }) => ({
-      artist: toArtistJson(thing, library, undefined),
+      artist: toArtistJson(thing, library, scope.listed),
       times: score,
     })),
-    albums: albums.map(({ thing, score }) => ({ album: toAlbumJson(thing, library, undefined), times: score })),
+    albums: albums.map(({ thing, score }) => ({ album: toAlbumJson(thing, library, scope.limit), times: score })),
   };
 }

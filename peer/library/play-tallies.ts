@@ -99,17 +99,19 @@ export interface PlayTotals {
   readonly artists: Map<Artist, number>;
 }
 
-/** @param isListed leaves out some recordings; `key` must tell one test from another */
+/** @param listedAs the song that stands for a recording, or undefined to leave it out; `key` must tell one such
+ *  function from another */
 export const totalsCounter = (
   library: Library,
   key: string,
-  isListed: (recording: SongId) => boolean = () => true,
+  listedAs: (recording: SongId) => SongId | undefined,
 ): Counter<PlayTotals> => ({
   key: `totals ${key}`,
   empty: () => ({ plays: 0, durationMs: 0, artists: new Map() }),
   add(totals, id, plays) {
-    const song = library.song(id);
-    if (song === undefined || !isListed(id)) return;
+    const listed = listedAs(id);
+    const song = listed && library.song(listed);
+    if (song === undefined) return;
     totals.plays += plays;
     totals.durationMs += plays * song.durationMs;
     for (const { of } of song.artists) addPlays(totals.artists, of, plays);

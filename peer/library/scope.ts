@@ -29,6 +29,12 @@ export function scopeOf(
   return { limit, listed: chosen ? { ids: chosen.filter((id) => allowed?.includes(id) ?? true) } : limit };
 }
 
+/** The part of some libraries that is within a limit. */
+export function narrowed(libraries: LibraryScope, limit: LibraryScope | undefined): LibraryScope {
+  const allowed = limit?.ids;
+  return allowed ? { ...libraries, ids: libraries.ids?.filter((id) => allowed.includes(id)) ?? allowed } : libraries;
+}
+
 /** The id under which a song is played within a limit: its own, or that of the same recording on an album within the
  *  limit, because likes and plays are stored by recording. @returns undefined if the song is outside the limit */
 export function songWithin(library: Library, limit: LibraryScope | undefined, id: SongId): SongId | undefined {

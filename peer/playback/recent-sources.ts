@@ -8,6 +8,8 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { albumOrOthers } from '../../storage/library/other-songs.ts';
 import { toAlbumJson, toArtistJson } from '../library/album-json.ts';
+import { within } from '../library/libraries.ts';
+import type { Scope } from '../library/scope.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -43,6 +45,7 @@ interface Lookup {
   readonly people: People;
   readonly library: Library;
   readonly viewer: Viewer;
+  readonly scope: Scope;
   readonly coverOf: (playlist: Playlist) => Promise<string | null>;
   readonly isOutsideLimit: (playlist: Playlist) => Promise<boolean>;
   /** The person's mixes of today that the viewer may see. */
@@ -50,7 +53,8 @@ interface Lookup {
 }
 
 async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<RecentSourceJson | undefined> {
-  const { people, library, viewer } = lookup;
+  const { people, library, viewer, scope } = lookup;
+  const isListed = within(library, scope.listed);
   const href = `/${section}/${id}`;
   switch (section) {
     case 'liked':
@@ -63,19 +67,15 @@ async function sourceOf({ section, id }: Started, lookup: Lookup): Promise<Recen
     }
     case 'albums': {
       const found = albumOrOthers(library, id);
-      const album = found && toAlbumJson(found, library, undefined);
-      return album && { kind: 'album', href: `/albums/${album.id}`, name: album.name, cover: album.cover, album };
+      if (!found || !isListed.album(found)) return undefined;
+      const album = toAlbumJson(found, library, scope.limit);
+      return { kind: 'album', href: `/albums/${album.id}`, name: album.name, cover: album.cover, album };
     }
     case 'artists': {
       const artist = library.artist(id);
-      return (
-        artist && {
-          kind: 'artist',
-          href: `/artists/${artist.id}`,
-          name: artist.name,
-          cover: toArtistJson(artist, library, undefined).cover,
-        }
-      );
+      if (!artist || !isListed.artist(artist)) return undefined;
+      const { name, cover } = toArtistJson(artist, library, scope.listed);
+      return { kind: 'artist', href: `/artists/${artist.id}`, name, cover };
     }
     case 'mixes': {
       const mix = (await lookup.mixes()).find((one) => one.key === id);

@@ -4,8 +4,9 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { type LibraryScope, scopeKey, within } from '../library/libraries.ts';
+import { type LibraryScope, scopeKey } from '../library/libraries.ts';
 import { countWithin, tally, totalsCounter } from '../library/play-tallies.ts';
+import { songWithin } from '../library/scope.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { originalsOf } from '../../storage/library/originals.ts';
@@ -39,17 +40,17 @@ export async function chartsOf(
 ): Promise<Charts> {
   const period = { from, to };
   const tracksOf = (id: SongId) => library.recordings.tracksOf(id).flatMap((track) => library.song(track) ?? []);
-  const isCovered = within(library, libraries).track;
-  const isListed = (id: SongId): boolean =>
-    (!computer || tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) &&
-    (!libraries || tracksOf(id).some(isCovered));
+  const listedAs = (id: SongId): SongId | undefined =>
+    !computer || tracksOf(id).some((track) => originalsOf(library, track).includes(computer))
+      ? songWithin(library, libraries, id)
+      : undefined;
 
   const filter = `${computer ? `${computer} ${library.filesVersion}` : ''} ${scopeKey(libraries)}`;
   const artistsByPerson = new Map<Profile, ReadonlyMap<Artist, number>>();
   let plays = 0;
   let durationMs = 0;
   for (const [person, history] of histories) {
-    const totals = await tally(library, { history, period }, totalsCounter(library, `${person} ${filter}`, isListed));
+    const totals = await tally(library, { history, period }, totalsCounter(library, `${person} ${filter}`, listedAs));
     plays += totals.plays;
     durationMs += totals.durationMs;
     artistsByPerson.set(person, totals.artists);
@@ -61,8 +62,8 @@ export async function chartsOf(
     songs: mostPlayed(histories, (times) => countWithin(times, period), {
       limit,
       idOf: (id) => id,
-      isListed: (id) => library.song(id) !== undefined && isListed(id),
-    }),
+      isListed: (id) => library.song(id) !== undefined && listedAs(id) !== undefined,
+    }).map((one) => ({ ...one, thing: listedAs(one.thing) as SongId })),
     artists: mostPlayed(artistsByPerson, (times) => times, {
       limit,
       idOf: ({ id }) => id,

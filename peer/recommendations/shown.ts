@@ -4,6 +4,9 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { genresWithin } from '../library/genres.ts';
+import type { LibraryScope } from '../library/libraries.ts';
+import { songWithin } from '../library/scope.ts';
 import { toSongsJson } from '../library/song-json.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -39,8 +42,15 @@ export class SuggestionViews {
     return new Map(songs.map((song) => [song.id as SongId, song]));
   }
 
-  /** @param begin song that the others are compared with */
-  async suggestions(suggested: readonly Suggested[], begin?: SongId): Promise<SuggestionJson[]> {
+  /** @param limit no song outside it is suggested, or named in a reason
+   *  @param begin song that the others are compared with */
+  async suggestions(
+    all: readonly Suggested[],
+    limit: LibraryScope | undefined,
+    begin?: SongId,
+  ): Promise<SuggestionJson[]> {
+    const library = await this.#options.catalog.library();
+    const suggested = all.flatMap((one) => suggestedWithin(library, limit, one) ?? []);
     const sound = begin && this.#options.sounds.of(begin);
     const songs = await this.songs(
       suggested.flatMap(({ song, reason }) => ('song' in reason ? [song, reason.song] : [song])),
@@ -54,6 +64,30 @@ export class SuggestionViews {
       return [{ song, why: reasonText(shown, song), reason: shown, likeness }];
     });
   }
+}
+
+function suggestedWithin(
+  library: Library,
+  limit: LibraryScope | undefined,
+  { song: id, reason }: Suggested,
+): Suggested | undefined {
+  const song = songWithin(library, limit, id);
+  if (song === undefined) return undefined;
+  if (!('song' in reason)) return { song, reason };
+
+  const named = songWithin(library, limit, reason.song);
+  if (named) return { song, reason: { ...reason, song: named } };
+  return { song, reason: { kind: library.song(song)?.genres.length ? 'genre' : 'rest' } };
+}
+
+/** Whether the artist or genre in a mix's title is known within a limit. A mix may be older than the limit. */
+export function isTitleWithin({ kind, about, like }: Mix, library: Library, limit: LibraryScope | undefined): boolean {
+  if (limit === undefined) return true;
+  if (kind === 'genre') return genresWithin(library, limit).all.some(({ name }) => name === about);
+  if (kind !== 'artist') return true;
+
+  const seeds = like.flatMap((id) => songWithin(library, limit, id) ?? []);
+  return seeds.some((id) => library.song(id)?.artists.some(({ of }) => of.name === about));
 }
 
 const TITLES: Readonly<Record<Mix['kind'], (name: string) => string>> = {

@@ -52,10 +52,15 @@ export function describeAlbum(album: Album): void {
     name: isOthers ? OTHER_SONGS : mostUsed(names),
     sortName: mostUsed(sorts),
     artist,
-    keywords: [...new Set([...new Set(encodings.map(({ albumTags }) => albumTags))].flatMap(albumKeywordsOf))],
+    keywords: keywordsIn(encodings),
     formerIds: formerAlbumIdsOf(album.id, encodings),
   });
 }
+
+/** The texts, such as disc titles, that find an album besides its name and artist. */
+export const keywordsIn = (encodings: readonly LibrarySong[]): string[] => [
+  ...new Set([...new Set(encodings.map(({ albumTags }) => albumTags))].flatMap(albumKeywordsOf)),
+];
 
 /** Songs on no album are gathered under their own main artist. */
 const albumArtistsOf = (song: LibrarySong): readonly Credited[] =>
@@ -95,7 +100,7 @@ export function releaseDatesOf(encodings: readonly LibrarySong[], year: number):
   };
 }
 
-function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
+export function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
   const artists = new Map<string, number>();
   const artistsByName = new Map<string, Artist>();
   const years = new Map<string, number>();

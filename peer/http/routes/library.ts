@@ -1,5 +1,5 @@
 // Routes for albums, artists and genres.
-import type { libraryRoutes } from '../../../lib/api/library.ts';
+import type { LibraryJson, libraryRoutes } from '../../../lib/api/library.ts';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { BooksPage, Page } from '../../library/browse.ts';
 import { songWithin } from '../../library/scope.ts';
@@ -18,6 +18,8 @@ import { chaptersJsonOf } from '../../library/chapters.ts';
 import { albumsOfDownload } from '../../library/downloaded-albums.ts';
 import { type BookProgress, bookProgressOf } from '../../library/books.ts';
 import { listLibraries, tracksOn, within } from '../../library/libraries.ts';
+import { selectAlbums } from '../../library/selections.ts';
+import { yearWithin } from '../../library/partial-albums.ts';
 import { type Caller, readableProfile } from '../auth/viewers.ts';
 import type { RequestScope } from '../request-scope.ts';
 
@@ -67,8 +69,11 @@ async function readProgress(caller: Caller, person: string): Promise<BookProgres
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/libraries': async ({ core, scope }) => {
-    const { catalog } = await core.session();
-    return { libraries: listLibraries(await catalog.soFar(), scope.limit) };
+    const library = await (await core.session()).catalog.soFar();
+    const hasBooks = ({ id, kind }: LibraryJson): boolean =>
+      kind === 'named' && selectAlbums(library, 'name', { libraries: { ids: [id], books: 'only' } }).length > 0;
+    const all = listLibraries(library, scope.limit);
+    return { libraries: all.map((one) => (hasBooks(one) ? { ...one, hasBooks: true } : one)) };
   },
 
   'GET /api/albums': async (call) => {
@@ -175,9 +180,11 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/genres/:id/songs': async ({ params, query, scope }) =>
     found(await scope.library.tracksOfGenre(params.id, booksPageOf(query)), 'genre'),
 
-  'GET /api/decades': async ({ scope }) => {
+  'GET /api/decades': async ({ core, scope }) => {
     const all = { words: '', order: 'year', seed: 0, offset: 0, limit: Infinity } as const;
     const { albums } = await scope.library.findAlbums({ ...all, books: 'without' });
-    return { decades: decadesOf(albums) };
+    const library = await (await core.session()).catalog.soFar();
+    const dated = albums.map((album) => ({ year: yearWithin(library, scope.listed, album), cover: album.cover }));
+    return { decades: decadesOf(dated) };
   },
 };

@@ -22,8 +22,7 @@ const queryOf = async (
   limit,
   profile: profile === undefined ? undefined : await readableProfile(caller, profile),
   viewer: await viewerOf(caller),
-  // Without a profile, the limit of the person who has logged in still applies.
-  libraries: profile === undefined ? caller.scope.limit : undefined,
+  scope: caller.scope,
 });
 
 /** First moment of the present month, by the clock of this machine. */
@@ -42,9 +41,11 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
 
 const withKey = (mix: MixJson['mix']): MixJson['mix'] => ({ ...mix, key: mixKey(mix) });
 
-export async function visibleMixes(caller: Caller, profile: Profile, options?: MixesQuery): Promise<MixesJson> {
+export async function visibleMixes(caller: ScopedCaller, profile: Profile, options?: MixesQuery): Promise<MixesJson> {
   const viewer = await viewerOf(caller);
-  const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile, viewer, options);
+  const { day, mixes } = await (
+    await caller.core.session()
+  ).suggestions.mixes(profile, { ...options, viewer, scope: caller.scope });
   return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)).map(withKey) };
 }
 
@@ -84,18 +85,16 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     return ranked.flatMap(({ song, times }) => (times > 0 ? song : [])).slice(0, limit);
   },
 
-  'GET /api/mixes': async (call) =>
-    visibleMixes(call, await readableProfile(call, call.query.profile), { library: call.query.library }),
+  'GET /api/mixes': async (call) => visibleMixes(call, await readableProfile(call, call.query.profile)),
 
   'GET /api/mixes/:id': async (call) => {
     const { params, query, core } = call;
     const { suggestions } = await core.session();
     const profile = await readableProfile(call, query.profile);
-    const mix = (await visibleMixes(call, profile, { library: query.library })).mixes.find(({ id, key }) =>
-      [id, key].includes(params.id),
-    );
-    const found = mix && (await suggestions.mix(profile, mix.id, await viewerOf(call), query.library));
-    if (found === undefined || !seesMix(await viewerOf(call), found.mix))
+    const mix = (await visibleMixes(call, profile)).mixes.find(({ id, key }) => [id, key].includes(params.id));
+    const viewer = await viewerOf(call);
+    const found = mix && (await suggestions.mix(profile, mix.id, { viewer, scope: call.scope }));
+    if (found === undefined || !seesMix(viewer, found.mix))
       throw new PeerError('NOT_FOUND', 'there is no such mix today');
     return { ...found, mix: withKey(found.mix), suggestions: await screened(call, found.suggestions) };
   },

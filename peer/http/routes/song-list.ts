@@ -35,13 +35,14 @@ export const songListHandlers: Handlers<typeof songListRoutes> = {
   },
 
   'GET /api/songs/ids': async (call) => {
-    const { library, forShuffle, offset = 0 } = call.query;
+    const { forShuffle, offset = 0 } = call.query;
     const { catalog, songList } = await call.core.session();
     const query = await queryOf(call, call.query);
     const pickFrom = await catalog.soFar();
-    const libraries = forShuffle
-      ? await call.core.people((people) => librariesCovered(people, query.profile, { library, pickFrom }))
-      : query.libraries;
+    const libraries =
+      forShuffle && query.libraries === undefined
+        ? await call.core.people((people) => librariesCovered(people, query.profile, { pickFrom }))
+        : query.libraries;
     return songList.ids({ ...query, libraries }, { limit: PLAYLIST_ITEMS_MAX, offset });
   },
 

@@ -10,9 +10,10 @@ import type { Call } from './endpoint.ts';
 export const FOLDER = { id: 0, name: 'Music' } as const;
 
 /** Music apps choose no library for suggestions, so these come from all that the person may use. */
-export const suggestedTo = ({ who, scope }: Call): Pick<SuggestionQuery, 'profile' | 'libraries'> => ({
+export const suggestedTo = ({ who, scope }: Call): Pick<SuggestionQuery, 'profile' | 'libraries' | 'scope'> => ({
   profile: who.profile,
-  libraries: scope.limit ?? {},
+  libraries: {},
+  scope,
 });
 
 /** A house with only one library lists it as `FOLDER`. */

@@ -8,7 +8,7 @@ t.test('the latest songs are found behind any number of songs that are gone', as
   const plays = new Map(Array.from({ length: 1_500 }, (_, i) => [audioNamed(`${i}`), [1e11, 1e12 - i]]));
   const names = ['0', '127', '128', '1023', '1024', '1499'];
   for (const name of names) putFiles(library, audioNamed(name), [file(name, { title: name, album: name })]);
-  const { songs, firstPlayedAtMs } = recentlyPlayed(plays, { library, isOnline: () => true, limit: 10 });
+  const { songs, firstPlayedAtMs } = recentlyPlayed(plays, { library, isOnline: () => true, limit: 10, scope: {} });
   const titles = songs.map(({ song }) => song.title);
   t.strictSame([titles, firstPlayedAtMs], [names, 1e11]);
 });

@@ -5,7 +5,6 @@ import { profile } from './api/session.ts';
 import { afterLongPress } from './components/long-press.ts';
 import { type MenuItem, openMenu } from './components/menu.tsx';
 import { showError } from './components/toast.tsx';
-import { inLibrary } from './api/chosen-library.ts';
 import { albumMenu } from './pages/library/album.tsx';
 import { folderMenu } from './pages/library/folder-actions.ts';
 import { playlistMenu } from './pages/playlists/playlist-menu.ts';
@@ -25,7 +24,7 @@ async function menuOfPlaylist(id: string): Promise<Menu> {
 }
 
 async function menuOfMix(id: string): Promise<Menu> {
-  const page = await api('GET /api/mixes/:id', { params: { id }, query: inLibrary({ profile: profile.peek() }) });
+  const page = await api('GET /api/mixes/:id', { params: { id }, query: { profile: profile.peek() } });
   return [nameOf(page.mix), mixMenu(page)];
 }
 

@@ -1,15 +1,16 @@
 // The listener of this browser, and the rights that come with the login.
-import { computed, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { currentNameIn, findProfile, permanentNameIn } from '../../lib/user-data/profile-names.ts';
 import type { Output } from '../../lib/api/request.ts';
 import type { ProfileJson } from '../../lib/api/users.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
+import { chosenLibrary } from './chosen-library.ts';
 import { api } from './client.ts';
 import { until } from './connection.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, accessToken, networkTags } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
-import { forgetPersonal, store, stored } from './stored.ts';
+import { forgetPersonal, store, stored, storedJson } from './stored.ts';
 import { setCommand } from '../../lib/system/command.ts';
 import type { Listener } from '../storage/launch.ts';
 import { offline } from './offline.ts';
@@ -39,6 +40,10 @@ export const permanentName = computed(() =>
 
 /** The listener's current name. */
 export const profile = computed(() => currentNameIn(profiles.value, permanentName.value));
+
+/** The name under which the browser stores the listener's chosen library. */
+export const libraryKey = (): string => `library of ${permanentName.value}`;
+effect(() => void (chosenLibrary.value = storedJson(libraryKey())));
 
 /** The id of the person who has or had this name. */
 export const profileIdOf = (name: string): string => findProfile(profiles.value, name)?.id ?? comparable(folded(name));

@@ -1,20 +1,22 @@
 // Choosing a library, an owner's limit, and the libraries to set again.
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { flac } from '../../fixtures/audio.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { ALL_SONGS, writeLibraries } from '../../fixtures/music/libraries.ts';
 import { backupOf, computer } from '../../fixtures/backups/backups.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
-import { PASSWORD } from '../../fixtures/private-house.ts';
+import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { makePrivate } from './login.ts';
+import { PHONE } from './visitor.ts';
 
-const NAMES = ['Basalt', 'Bedtime Tales', 'Ducklings', 'Granite', 'The Long Walk'];
+const NAMES = ['Basalt', 'Bedtime Tales', 'Ducklings', 'Granite', 'Pebbles', 'Slate', 'The Long Walk'];
 const ROCK = ['Basalt', 'Granite'];
-const KIDS = ['Bedtime Tales', 'Ducklings'];
+const KIDS = ['Ducklings'];
 
 const choiceOn = (page: Page) => page.getByRole('combobox', { name: 'Library to show' });
 
@@ -46,7 +48,7 @@ appTest('a library is one choice away, and the choice follows removals and limit
   t.strictSame(...(await albumsOn(page, KIDS)));
   for (const path of ['/', '/artists', '/songs']) {
     await page.goto(peer.httpUrl + path);
-    t.strictSame(...(await albumsOn(page, KIDS)), path);
+    t.strictSame(...(await albumsOn(page, path === '/songs' ? ['Bedtime Tales', ...KIDS] : KIDS)), path);
   }
   const shuffled = page.waitForRequest((request) => request.postData()?.includes('"isLibrary":true') ?? false);
   await page
@@ -55,7 +57,10 @@ appTest('a library is one choice away, and the choice follows removals and limit
     .click();
   t.match((await shuffled).postData(), `"library":${await choiceOn(page).inputValue()}`);
   await page.goto(`${peer.httpUrl}/books`);
+  t.strictSame(...(await albumsOn(page, ['Bedtime Tales'])));
+  await choiceOn(page).selectOption('Music');
   t.strictSame(...(await albumsOn(page, ['The Long Walk'])));
+  await choiceOn(page).selectOption('Kids');
 
   await page.goto(`${peer.httpUrl}/search?q=granite`);
   await page.locator('.found-songs .song').first().waitFor();
@@ -93,7 +98,8 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await page.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Limited to Kids').waitFor();
   t.strictSame(...(await albumsOn(guest, KIDS)));
-  await guest.locator('.shelves').getByRole('link', { name: 'Books' }).waitFor({ state: 'detached' });
+  await guest.locator('.shelves').getByRole('link', { name: 'Books' }).click();
+  t.strictSame(...(await albumsOn(guest, ['Bedtime Tales'])));
 
   await page.goto(`${peer.httpUrl}/albums`);
   await choiceOn(page).waitFor();
@@ -111,6 +117,66 @@ appTest('a library is one choice away, and the choice follows removals and limit
   await page.locator('.shelves').getByRole('link', { name: 'Albums' }).click();
   await page.locator('.shelves').getByRole('link', { name: 'Songs' }).click();
   await page.locator('main .song', { hasText: 'Basalt' }).first().waitFor();
+});
+
+appTest('an artist, More by and the history follow the chosen library, while links open in any', async (t, watch) => {
+  const where = await home(t);
+  await writeLibraries(where.music);
+  for (const [i, folder] of ['Rock/Slate', 'Children/Pebbles'].entries()) {
+    const ALBUM = folder.split('/')[1] as string;
+    const tags = { comments: Object.entries({ TITLE: `${ALBUM} 1`, ALBUM, ARTIST: 'Granite Band' }) };
+    await mkdir(join(where.music, folder));
+    await writeFile(
+      join(where.music, folder, '1.flac'),
+      flac({ seconds: 10, audible: true, frequency: 900 + i, tags }),
+    );
+  }
+  const peer = await settledPeer(t, where);
+  await makePrivate(peer);
+  await eventually(async () => (await songsOf(peer)).length, ALL_SONGS + 2);
+  await peer.core.marks.setLibrary(join(where.music, 'Children'), 'Kids');
+
+  const songs = await songsOf(peer);
+  const songOn = (name: string) => songs.find(({ album }) => album === name)!;
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Nora', password: PASSWORD, device: PHONE });
+  for (const album of ['Granite', 'Pebbles']) {
+    const data = { profile: 'Nora', song: songOn(album).id, listenedMs: 10_000, at: Date.now() - 1_000 };
+    await asMachine(peer, '/api/plays', data);
+  }
+
+  // The artist's name contains "Granite", so that word is on all of these pages.
+  const artist = `/artists/${songOn('Slate').artists![0]!.id}`;
+  for (const [path, inMusic] of [
+    ['/history', ['Granite']],
+    ['/history/top', ['Granite']],
+    [artist, ['Granite', 'Slate']],
+  ] as const) {
+    await page.goto(peer.httpUrl + path);
+    await choiceOn(page).selectOption('Kids');
+    t.strictSame(...(await albumsOn(page, ['Granite', 'Pebbles'])), path);
+    await choiceOn(page).selectOption('Music');
+    t.strictSame(...(await albumsOn(page, inMusic)), path);
+  }
+
+  await page
+    .getByText(/\b3 songs$/)
+    .first()
+    .waitFor();
+  const shuffled = page.waitForRequest((request) => request.postData()?.includes(songOn('Slate').id) ?? false);
+  await page
+    .locator('.artist-head')
+    .getByRole('button', { name: /Shuffle/ })
+    .click();
+  t.notMatch((await shuffled).postData(), songOn('Pebbles').id, "Shuffle plays only Music's songs");
+
+  for (const [path, albums] of [
+    [`/albums/${songOn('Granite').albumId}`, ['Granite', 'Slate']],
+    [`/albums/${songOn('Pebbles').albumId}`, ['Granite', 'Pebbles', 'Slate']],
+    [`/artists/${songOn('Ducklings').artists![0]!.id}`, KIDS],
+  ] as const) {
+    await page.goto(peer.httpUrl + path);
+    t.strictSame(...(await albumsOn(page, albums)), path);
+  }
 });
 
 appTest('House names a restored library until the notice is dismissed', async (t, watch) => {

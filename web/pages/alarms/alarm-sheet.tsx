@@ -5,6 +5,7 @@ import { ALARM_DEFAULTS } from '../../../lib/playback/alarm-defaults.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { EVERY_LIBRARY } from '../../api/chosen-library.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import '../../components/forms/forms.css';
@@ -50,8 +51,10 @@ const select = (label: string, current: Choice, all: readonly Choice[], set: (va
 function useMusic(q: string): readonly Choice[] {
   const playlists = usePlaylists().value ?? [];
   const stations = useQuery('GET /api/stations', {}).value.value ?? [];
-  const mixes = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value.value?.mixes ?? [];
-  const albums = useQuery('GET /api/albums', { query: { limit: 50, ...(q && { q }) } }).value.value?.albums ?? [];
+  const mixes =
+    useQuery('GET /api/mixes', { query: { profile: profile.value, ...EVERY_LIBRARY } }).value.value?.mixes ?? [];
+  const albums =
+    useQuery('GET /api/albums', { query: { limit: 50, ...EVERY_LIBRARY, ...(q && { q }) } }).value.value?.albums ?? [];
 
   const others = [
     ...inLibraryOrder(playlists).map(({ id, name }): Choice => [`playlist:${id}`, `${words.playlist}: ${name}`]),

@@ -5,7 +5,6 @@ import { useQuery } from '../../api/use-query.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { charts as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { inLibrary } from '../../api/chosen-library.ts';
 import '../../components/lists/long-list.css';
 import '../../widgets/song-list/drag.css';
 import '../../widgets/song-list/row.css';
@@ -28,7 +27,7 @@ function daysAgo(days: number): number {
 
 /** Renders nothing before something was played. */
 export function Favourites() {
-  const query = inLibrary({ from: daysAgo(DAYS), limit: SONGS });
+  const query = { from: daysAgo(DAYS), limit: SONGS };
   const songs = useQuery('GET /api/charts', { query }, CHART_TOPICS).value.value?.songs ?? [];
   if (songs.length === 0 || lacksComputer()) return null;
   return (

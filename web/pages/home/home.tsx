@@ -23,7 +23,6 @@ import './home.css';
 import { othersListening, ListeningNow } from './listening-now.tsx';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { showError } from '../../components/toast.tsx';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { NewSongs } from './new-songs.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
@@ -60,7 +59,7 @@ type Albums = readonly AlbumJson[] | undefined;
 
 /** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
 function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums, hidden?: ReadonlySet<string>): Albums {
-  const { value } = useQuery('GET /api/albums', { query: inLibrary({ ...query, books: 'without' }) }).value;
+  const { value } = useQuery('GET /api/albums', { query: { ...query, books: 'without' } }).value;
   const wanted = value?.albums.filter(({ id }) => !hidden?.has(id));
   return above && wanted?.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
 }

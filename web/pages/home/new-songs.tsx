@@ -3,7 +3,6 @@ import { ErrorBoundary, lazy } from 'preact-iso';
 import { useQuery } from '../../api/use-query.ts';
 import { home as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 
 const loadList = lazyModule(() => import('../../widgets/song-list/song-list.tsx'));
 const SongList = lazy(() => loadList().then((module) => module.SongList));
@@ -11,7 +10,7 @@ const SongList = lazy(() => loadList().then((module) => module.SongList));
 const SONGS = 12;
 
 export function NewSongs() {
-  const query = inLibrary({ order: 'added', descending: true, limit: SONGS });
+  const query = { order: 'added', descending: true, limit: SONGS } as const;
   const songs = useQuery('GET /api/songs', { query }).value.value?.songs ?? [];
   if (songs.length === 0) return null;
   return (

@@ -12,7 +12,6 @@ import { withQuery } from '../../components/navigate.ts';
 import { containsWords } from '../../components/search-matches.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { browse as words, genrePages } from '../../locales/later-texts.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import './genre.css';
 
 type Filter = 'genre' | 'decade';
@@ -22,9 +21,9 @@ const SHORT_MAX = 20;
 
 /** The values of a filter that the library has, with their names. Nothing is fetched without a filter. */
 function useOptions(filter: Filter | undefined) {
-  const query = inLibrary({ limit: HTTP_PAGE_ALBUMS_MAX });
+  const query = { limit: HTTP_PAGE_ALBUMS_MAX };
   const genres = useQuery('GET /api/genres', filter === 'genre' ? { query } : null);
-  const decades = useQuery('GET /api/decades', filter === 'decade' ? { query: inLibrary({}) } : null);
+  const decades = useQuery('GET /api/decades', filter === 'decade' ? {} : null);
   const options =
     genres.value.value?.genres ??
     decades.value.value?.decades.map(({ decade }) => ({ id: String(decade), name: genrePages.decade(decade) }));

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { EVERY_LIBRARY } from '../../api/chosen-library.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { books as words } from '../../locales/later-texts.ts';
@@ -47,7 +48,10 @@ const BOOKS_MAX = 1_000;
 /** The books of an album's series in their order, or none if the library has no other. */
 export function useSeries(album: AlbumJson | undefined): readonly AlbumJson[] {
   const q = album?.series?.name.slice(0, QUERY_CHARACTERS_MAX);
-  const { value } = useQuery('GET /api/albums', q ? { query: { q, books: 'only', limit: BOOKS_MAX } } : null).value;
+  const { value } = useQuery(
+    'GET /api/albums',
+    q ? { query: { q, books: 'only', limit: BOOKS_MAX, ...EVERY_LIBRARY } } : null,
+  ).value;
   if (!album?.series || !value) return [];
 
   const [books = []] = groupedBySeries(value.albums.filter((book) => seriesKeyOf(book) === seriesKeyOf(album)));

@@ -71,7 +71,7 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
 ): Chosen<T> {
   const isLovedOnly = only === 'loved';
   const isDownloadedOnly = useDownloadedOnly();
-  const narrowed = isDownloadedOnly ? query : inLibrary(query);
+  const narrowed = inLibrary(query);
   // Both routes support paging, but the compiler can't see that while the route is generic.
   const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset' | 'letters'>) =>
     ({

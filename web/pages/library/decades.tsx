@@ -4,11 +4,10 @@ import { useQuery } from '../../api/use-query.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { browse as words, genrePages } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { Card } from '../../widgets/library/genre-cards.tsx';
 
 export function Decades(): VNode {
-  const { value, error } = useQuery('GET /api/decades', { query: inLibrary({}) }).value;
+  const { value, error } = useQuery('GET /api/decades', {}).value;
   return (
     <>
       <h1>{words.decades}</h1>

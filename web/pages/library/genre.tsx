@@ -21,7 +21,7 @@ import type { Source } from '../../state/player/queue.ts';
 import { genrePages as words, search } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
+import { EVERY_LIBRARY, inLibrary } from '../../api/chosen-library.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import './genre.css';
@@ -81,7 +81,7 @@ const Decades = ({ decades, chosen, onChoose }: DecadesProps) => (
 
 /** Genres that share most albums with this one. */
 function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
-  const known = useQuery('GET /api/genres', { query: inLibrary({ limit: ALL }) }, []).value.value?.genres ?? [];
+  const known = useQuery('GET /api/genres', { query: { limit: ALL } }, []).value.value?.genres ?? [];
   const shared = new Map<string, number>();
   for (const { genres } of albums) for (const other of genres) shared.set(other, (shared.get(other) ?? 0) + 1);
   shared.delete(name);
@@ -151,7 +151,7 @@ export function Genre() {
   const { id = '' } = useRoute().params;
   const { query, route } = useLocation();
   const coversAll = useAllLibraries();
-  const scope = coversAll ? {} : inLibrary({});
+  const scope = coversAll ? EVERY_LIBRARY : inLibrary({});
   const { value: page, error } = useQuery('GET /api/genres/:id', {
     params: { id },
     query: { ...scope, limit: ALL },

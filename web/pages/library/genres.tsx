@@ -4,14 +4,13 @@ import { useQuery } from '../../api/use-query.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { genrePages as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { GenreCards } from '../../widgets/library/genre-cards.tsx';
 
 /** The most that one response holds. */
 const ALL = 10_000;
 
 export function Genres(): VNode {
-  const { value, error } = useQuery('GET /api/genres', { query: inLibrary({ limit: ALL }) }).value;
+  const { value, error } = useQuery('GET /api/genres', { query: { limit: ALL } }).value;
   return (
     <>
       <h1>{common.genresPage}</h1>

@@ -1,6 +1,7 @@
 // The editors for a smart playlist's conditions and groups.
 import { libraryIdOf } from '../../../lib/music/libraries.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { EVERY_LIBRARY } from '../../api/chosen-library.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { number } from '../../locales/format.ts';
 import {
@@ -120,7 +121,7 @@ function NameChoice({ names, textOf = String, value, label, onChange }: NameChoi
 
 /** The library's genres, as suggestions for an input. */
 export function GenreNames() {
-  const { value } = useQuery('GET /api/genres', {}).value;
+  const { value } = useQuery('GET /api/genres', { query: EVERY_LIBRARY }).value;
   return (
     <datalist id="genres">
       {value?.genres.map(({ name }) => (

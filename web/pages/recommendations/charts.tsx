@@ -6,7 +6,6 @@ import { useQuery } from '../../api/use-query.ts';
 import { LoadError } from '../../components/empty-state.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { charts as words, common } from '../../locales/texts.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { ChartSongs, Listeners } from '../../widgets/recommendations/chart-songs.tsx';
 import { monthsAgo, PeriodSelect, yearsAgo } from '../../widgets/recommendations/period-select.tsx';
 
@@ -36,7 +35,7 @@ export function Charts() {
   const { name, from, to } = chosen.value;
   const { value: charts, error } = useQuery(
     'GET /api/charts',
-    { query: inLibrary({ from, to, limit: MOST }) },
+    { query: { from, to, limit: MOST } },
     CHART_TOPICS,
   ).value;
   return (

@@ -26,7 +26,6 @@ import { downloader } from '../../state/downloads/downloads.ts';
 import { storedMix } from '../../state/downloads/library/mixes.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { headingClass } from '../../components/names.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { usePageTint } from '../../widgets/library/cover-color.ts';
 
 const Basis = ({ mix, described }: MixJson) => (
@@ -53,7 +52,7 @@ export function Mix() {
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
   const { value, error } = useQuery(
     'GET /api/mixes/:id',
-    { params: { id }, query: inLibrary({ profile: profile.value }) },
+    { params: { id }, query: { profile: profile.value } },
     [],
   ).value;
   // A download outlasts the day of its mix.

@@ -6,13 +6,12 @@ import { common } from '../../locales/texts.ts';
 import { searchFor } from '../../widgets/layout/search-query.ts';
 import { clearSearches, recentSearches } from './recent-searches.ts';
 import { genrePages, search as words } from '../../locales/later-texts.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { GenreCards } from '../../widgets/library/genre-cards.tsx';
 
 const GENRES = 24;
 
 export function EmptySearch(): VNode {
-  const genres = useQuery('GET /api/genres', { query: inLibrary({ limit: 1_000 }) }).value.value?.genres ?? [];
+  const genres = useQuery('GET /api/genres', { query: { limit: 1_000 } }).value.value?.genres ?? [];
   return (
     <>
       <section class="soft">

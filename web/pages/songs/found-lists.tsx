@@ -5,6 +5,7 @@ import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { StationJson } from '../../../lib/api/stations.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { EVERY_LIBRARY } from '../../api/chosen-library.ts';
 import { Cover } from '../../components/cover.tsx';
 import { PageMark } from '../../components/download-mark.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
@@ -47,7 +48,10 @@ export function useFoundLists(query: string, suggested: readonly PlaylistJson[] 
   const isAway = lacksComputer();
   const playlists = usePlaylists({ countSmart: true });
   const stations = useQuery('GET /api/stations', isAway ? null : {}, ['stations']).value;
-  const mixes = useQuery('GET /api/mixes', isAway ? null : { query: { profile: profile.value } }).value;
+  const mixes = useQuery(
+    'GET /api/mixes',
+    isAway ? null : { query: { profile: profile.value, ...EVERY_LIBRARY } },
+  ).value;
 
   const matches = ({ name }: { readonly name: string }): boolean => beginsWords(name, query);
   const own = inLibraryOrder((playlists.value ?? []).filter((one) => isMine(one) && matches(one))).slice(0, SHOWN);

@@ -9,7 +9,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
+import { EVERY_LIBRARY, inLibrary } from '../../api/chosen-library.ts';
 
 type SongsQuery = QueryOf<'GET /api/songs'>;
 export type Order = NonNullable<SongsQuery['order']>;
@@ -39,7 +39,7 @@ export const query = computed((): SongsQuery => ({
   only: only.value ?? undefined,
   profile: profile.value,
   computer: computer.value,
-  ...(!isSearch.value && inLibrary({})),
+  ...(isSearch.value ? EVERY_LIBRARY : inLibrary({})),
 }));
 
 const NO_SONGS = { total: 0, durationMs: 0, version: 0, songs: [] };

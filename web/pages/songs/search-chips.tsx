@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import type { Output } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { EVERY_LIBRARY } from '../../api/chosen-library.ts';
 import { search } from '../../locales/later-texts.ts';
 import { common, songs as words } from '../../locales/texts.ts';
 import { type SearchKind, searchKind } from '../../widgets/layout/search-query.ts';
@@ -39,14 +40,16 @@ function merged<T extends { readonly id: string }>(best: readonly T[] = [], more
   return [...best, ...more.filter(({ id }) => !best.some((one) => one.id === id))];
 }
 
+const BY_NAME = { respell: true, ...EVERY_LIBRARY } as const;
+
 /** Keeps the results of the chosen kind, and fetches more of them. */
 export function useNarrowed(q: string, found: Found | undefined, lists: FoundLists): [Found | undefined, FoundLists] {
   const kind = searchKind.value;
-  const inputFor = (wanted: SearchKind, more?: { readonly respell: true }) =>
+  const inputFor = (wanted: SearchKind, more?: typeof BY_NAME) =>
     found && kind === wanted ? { query: { q, limit: RESULTS_MAX, ...more } } : null;
   const { songs, byFileName } = useQuery('GET /api/search', inputFor('songs')).value.value ?? found ?? {};
-  const albums = useQuery('GET /api/albums', inputFor('albums', { respell: true })).value.value?.albums;
-  const artists = useQuery('GET /api/artists', inputFor('artists', { respell: true })).value.value?.artists;
+  const albums = useQuery('GET /api/albums', inputFor('albums', BY_NAME)).value.value?.albums;
+  const artists = useQuery('GET /api/artists', inputFor('artists', BY_NAME)).value.value?.artists;
   if (kind === 'all' || found === undefined) return [found, lists];
   return [
     {

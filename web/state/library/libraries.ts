@@ -5,36 +5,42 @@ import { askComputer, NeedsUpdateError } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { isFromDownloads } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasAccess } from '../../api/session.ts';
+import { hasAccess, libraryKey } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
-import { chosenLibrary, storedName } from '../../api/chosen-library.ts';
+import { chosenLibrary } from '../../api/chosen-library.ts';
 
 export const libraries = signal<readonly LibraryJson[]>([]);
 
-/** The libraries to choose from: none without a named one. Books has a page of its own. */
-export const offeredLibraries = computed(() =>
-  libraries.value.some(({ kind }) => kind === 'named') ? libraries.value.filter(({ kind }) => kind !== 'books') : [],
-);
+/** The libraries to choose from: none without a named one. Books shows with any library that has no books, so it is only
+ *  offered if there is no such library. */
+export const offeredLibraries = computed(() => {
+  const all = libraries.value;
+  if (!all.some(({ kind }) => kind === 'named')) return [];
+
+  const others = all.filter(({ kind }) => kind !== 'books');
+  return others.every(({ hasBooks }) => hasBooks) ? [...new Set([...others, ...all])] : others;
+});
 
 /** Chooses this library if it is offered, and otherwise the first that has songs. */
 export function chooseLibrary(id: number | undefined): void {
   const offered = offeredLibraries.peek();
   const library = offered.find((one) => one.id === id) ?? offered.find(({ songs }) => songs > 0) ?? offered[0];
-  if (library?.id !== chosenLibrary.peek()?.id) chosenLibrary.value = library;
+  const before = chosenLibrary.peek();
+  if (library?.id !== before?.id || library?.hasBooks !== before?.hasBooks) chosenLibrary.value = library;
   // A computer that is still reading its catalog, or has an older release, must not make the browser forget its choice.
-  if (libraries.peek().some(({ songs }) => songs > 0)) store(storedName(), JSON.stringify(library ?? null));
+  if (libraries.peek().some(({ songs }) => songs > 0)) store(libraryKey(), JSON.stringify(library ?? null));
 }
 
 const idsOf = (list: readonly LibraryJson[]): string => list.map(({ id }) => id).join();
 
 const refresh = oneAtATime(async () => {
-  const name = storedName();
+  const name = libraryKey();
   const response = await askComputer('GET /api/libraries').catch((error: unknown) => {
     // A computer that doesn't know libraries would refuse every list that names one.
     if (error instanceof NeedsUpdateError) return { libraries: [] };
     throw error;
   });
-  if (name !== storedName()) return;
+  if (name !== libraryKey()) return;
 
   const before = idsOf(libraries.peek());
   libraries.value = response.libraries;
@@ -44,6 +50,6 @@ const refresh = oneAtATime(async () => {
 });
 
 effect(() => {
-  void [changes.catalog.value, changes.privacy.value, reconnections.value, storedName()];
+  void [changes.catalog.value, changes.privacy.value, reconnections.value, libraryKey()];
   if (hasAccess.value && !isFromDownloads.value) refresh();
 });

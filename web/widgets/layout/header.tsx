@@ -22,7 +22,7 @@ import {
 import { downloaded } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { chosenLibrary, inLibrary } from '../../api/chosen-library.ts';
+import { chosenLibrary } from '../../api/chosen-library.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
@@ -38,7 +38,7 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   useLayoutEffect(() => rememberLibraryPage(path), [path]);
   const wishlist = useWishlist(isGuest.value ? null : { limit: 1 }).value;
   const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
-  const firstBook = useQuery('GET /api/albums', { query: inLibrary({ books: 'only', limit: 1 }) }).value.value;
+  const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value;
   const hasBooks = path === '/books' || Boolean(firstBook?.albums.length);
   const hasDownloads = isDownloadedOnly || downloaded.value.pages.size > 0;
   const keepsFilter = isDownloadedOnly && path !== ALL_DOWNLOADS;

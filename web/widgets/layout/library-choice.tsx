@@ -10,7 +10,7 @@ import './library-choice.css';
 import { libraryName } from '../../state/library/library-name.ts';
 import { useDownloadedOnly } from './places.ts';
 
-const PAGES = /^\/(|albums|artists|songs|charts|(genres|decades|composers|mixes)(\/.+)?)$/;
+const PAGES = /^\/(|albums|books|songs|charts|(artists|genres|decades|composers|mixes|history)(\/.+)?)$/;
 
 export function LibraryChoice(): VNode | null {
   const { path, query } = useLocation();

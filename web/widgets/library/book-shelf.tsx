@@ -6,7 +6,6 @@ import { useQuery } from '../../api/use-query.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { common, home } from '../../locales/texts.ts';
 import { listeningMs } from '../../state/library/book-progress.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
 import { AlbumTile } from './album-tile.tsx';
 import './book-shelf.css';
 
@@ -36,7 +35,7 @@ const SHOWN = 12;
 
 /** Takes the place of an empty list of music, so that a library of only books doesn't look empty. */
 export function BooksOr({ children }: { readonly children: VNode }): VNode | null {
-  const query = inLibrary({ books: 'only', order: 'newest', progressOf: profile.value, limit: SHOWN });
+  const query = { books: 'only', order: 'newest', progressOf: profile.value, limit: SHOWN } as const;
   const { value, error } = useQuery('GET /api/albums', { query }).value;
   const books = value?.albums ?? [];
   if (books.length === 0) return value || error ? children : null;

@@ -8,7 +8,6 @@ import { ArchedWindow } from '../playlists/arched-window.tsx';
 import './mixes-shelf.css';
 import { mixes as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { inLibrary } from '../../api/chosen-library.ts';
 
 type Mix = MixesJson['mixes'][number];
 
@@ -41,7 +40,7 @@ const Waiting = () => (
 
 /** Renders nothing if the library is too small for mixes. */
 export function MixesShelf() {
-  const { value, error } = useQuery('GET /api/mixes', { query: inLibrary({ profile: profile.value }) }).value;
+  const { value, error } = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value;
   const mixes = value?.mixes ?? (error === undefined ? Array.from({ length: MIXES }, () => undefined) : []);
   if (mixes.length === 0 || lacksComputer()) return null;
   return (

@@ -1,5 +1,5 @@
 // The library that this browser shows its listener. Every request for a list of music names it, from the first request
-// on, so that other music doesn't flash up. session.ts restores it, and libraries.ts, which loads later, keeps it valid.
+// on, so that other music doesn't flash up. session.ts restores it, and libraries.ts later keeps it valid.
 import { signal } from '@preact/signals';
 import type { LibraryJson } from '../../lib/api/library.ts';
 import { type AnyInput, prepare, type PreparedRequest, type RouteName } from '../../lib/api/request.ts';

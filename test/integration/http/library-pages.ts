@@ -155,7 +155,8 @@ t.test('Recently played follows the chosen library, and keeps books with Music',
 });
 
 t.test("a seed outside the limit isn't found, and naming another profile doesn't lift the limit", async (t) => {
-  const [outside, inside] = [song('Ashes').id, song('Hush').id];
+  const outside = song('Ashes').id;
+  const inside = song('Hush').id;
   for (const [route, input] of [
     ['GET /api/songs/:id/similar', { params: { id: outside } }],
     ['GET /api/songs/:id/path', { params: { id: inside }, query: { to: outside } }],

@@ -11,8 +11,8 @@ import { chosenLibrary } from '../../api/chosen-library.ts';
 
 export const libraries = signal<readonly LibraryJson[]>([]);
 
-/** The libraries to choose from: none without a named one. Books shows with any library that has no books, so it is only
- *  offered if there is no such library. */
+/** The libraries to choose from: none without a named one. Books shows with any library that has no books, so it is
+ *  only offered if there is no such library. */
 export const offeredLibraries = computed(() => {
   const all = libraries.value;
   if (!all.some(({ kind }) => kind === 'named')) return [];

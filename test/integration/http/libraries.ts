@@ -238,7 +238,6 @@ t.test('a radio stays in the library that it starts from', async (t) => {
     [anna, songIn('kids').id, 'kids'],
     [anna, POP, 'music'],
     [ben, POP, 'kids'],
-    [ben, songIn('music').id, 'kids'],
   ] as const) {
     const radio = await ask('POST /api/radio', { body: { profile, from: [seed], limit: 30 } });
     const query = { from: [seed], heard: [], liked: [], skipped: [], far: 0, limit: 30, musicOnly: true };

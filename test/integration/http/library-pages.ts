@@ -160,12 +160,14 @@ t.test("a seed outside the limit isn't found, and naming another profile doesn't
   for (const [route, input] of [
     ['GET /api/songs/:id/similar', { params: { id: outside } }],
     ['GET /api/songs/:id/path', { params: { id: inside }, query: { to: outside } }],
-    ['POST /api/radio', { body: { from: [outside, song('Ashes').albumId], profile: 'Anna' } }],
+    ['POST /api/radio', { body: { from: [outside, song('Ashes').albumId] } }],
   ] as const)
     t.match(await ben(route, input), { error: { code: 'NOT_FOUND' } }, route);
 
-  const radio = await ben('POST /api/radio', { body: { from: [rex.id], profile: 'Anna' } });
+  const radio = await ben('POST /api/radio', { body: { from: [rex.id] } });
   t.strictSame(titles(radio).sort(), ['Hush', 'Moon', 'Yellow Boat']);
+  const similar = await ben('GET /api/songs/:id/similar', { params: { id: inside }, query: { profile: 'Anna' } });
+  t.strictSame(titles(similar).sort(), ['Moon', 'Yellow Boat']);
   t.equal((await ben('GET /api/songs/ids', { query: { profile: 'Anna', forShuffle: true } })).total, 3);
 });
 

@@ -2,7 +2,8 @@
 import { effect } from '@preact/signals';
 import type { ItemJson } from '../../../lib/api/playlists.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { api, askComputer, base64Of, isNotFound, ApiError, urlOf } from '../../api/client.ts';
+import { base64Of } from '../../api/base64.ts';
+import { api, askComputer, isNotFound, ApiError, urlOf } from '../../api/client.ts';
 import { fetchWithFailover } from '../../api/machines.ts';
 import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } from '../../api/guest-activity.ts';
 import { session } from '../../api/session.ts';

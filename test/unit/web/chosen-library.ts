@@ -3,7 +3,9 @@ import t from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { BOOKS } from '../../../lib/music/libraries.ts';
-import { chosenLibrary, EVERY_LIBRARY, inLibrary, prepareInLibrary } from '../../../web/api/chosen-library.ts';
+import { webModule } from '../../fixtures/parts/web-module.ts';
+
+const { chosenLibrary, EVERY_LIBRARY, inLibrary, prepareInLibrary } = await webModule('api/chosen-library.ts');
 
 const KIDS = { id: 77, name: 'Kids', kind: 'named', songs: 4 } as const;
 

@@ -176,7 +176,7 @@ t.test("neither a reason nor a mix's title names music outside the limit", async
   const { profile } = await peer.core.person('Ben');
   const query = { from: [song('Curses').id], heard: [], liked: [], skipped: [], far: 0, limit: 9, musicOnly: true };
   const autoplay = await suggestions.radio({ ...query, profile });
-  t.ok(autoplay.length > 0, 'autoplay continues after a song that someone sent');
+  t.ok(autoplay.length > 0, 'without a scope, any song may be a seed');
   t.notMatch(JSON.stringify(autoplay), new RegExp(`Curses|${song('Curses').id}`));
 
   const library = await catalog.library();

@@ -140,9 +140,10 @@ t.test('making or undoing a library reads only its own files and registers', asy
 
   const kids = { path: at('Small'), name: 'Kids' };
   const snow = { path: at('Small/Snow'), name: 'Snow' };
-  t.strictSame(await costOf([kids]), { files: 2, registers: 0, writes: 2 });
-  t.strictSame(await costOf([kids, snow]), { files: 1, registers: 1, writes: 1 });
-  t.strictSame(await costOf([snow]), { files: 2, registers: 2, writes: 1 });
+  // Each directory has a register for its library, and one for its names, which also says which library it is in.
+  t.strictSame(await costOf([kids]), { files: 2, registers: 2, writes: 4 });
+  t.strictSame(await costOf([kids, snow]), { files: 1, registers: 2, writes: 2 });
+  t.strictSame(await costOf([snow]), { files: 2, registers: 4, writes: 2 });
   t.strictSame(await librarySizesIn(store), { Large: 50, Snow: 1 });
   t.equal(await mark({}), 0, 'a full comparison agrees');
 });

@@ -15,7 +15,7 @@ import { isBelow } from '../../../../storage/scanner/folders/is-below.ts';
 import { lastMatchOf } from '../../../replication/last-match.ts';
 import type { Change } from '../../../replication/transaction.ts';
 import type { Session } from '../../session/session.ts';
-import { libraryPrefixOf, libraryRegisters, type Marks, prefixesOf, registersOf } from './directory-registers.ts';
+import { type Marks, prefixesOf, registersOf } from './directory-registers.ts';
 
 const LIBRARY_PREFIX = LIBRARY_FILES_KEY.prefix({});
 const PREFIXES = [SHOWN_FOLDER_KEY.prefix({}), LIBRARY_PREFIX];
@@ -195,8 +195,8 @@ export class FolderAnnouncer {
   ): AsyncGenerator<Change | undefined> {
     for (const folder of outermost(libraries)) {
       for await (const [directory, songs] of this.#options.files.songsIn(folder, { isDeep: true })) {
-        const announced = await this.#announced([libraryPrefixOf(directory, marks)]);
-        yield* differences(libraryRegisters(directory, songs, marks), announced);
+        const announced = await this.#announced(prefixesOf(directory, marks));
+        yield* differences(registersOf(directory, songs, marks), announced);
         yield* withdrawals(announced);
       }
     }

@@ -93,11 +93,7 @@ function* shownRegisters(directory: string, songs: readonly SongFile[], marks: M
   for (const [piece, value] of pieces) yield [SHOWN_FOLDER_KEY.of({ directory: id, piece }), value];
 }
 
-export function* libraryRegisters(
-  directory: string,
-  songs: readonly SongFile[],
-  marks: Marks,
-): Generator<[string, Value]> {
+function* libraryRegisters(directory: string, songs: readonly SongFile[], marks: Marks): Generator<[string, Value]> {
   const library = libraryOf(directory, marks);
   if (!library) return;
 

@@ -2,7 +2,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
 import { songWithin } from '../library/scope.ts';
-import type { Playlist } from '../user-data/playlists/playlist.ts';
+import type { DeletedPlaylist, Playlist } from '../user-data/playlists/playlist.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import type { ScopedCall } from './shared.ts';
 
@@ -19,6 +19,22 @@ export async function playlistsWithin(
   const ofOthers = playlists.filter((playlist) => playlist.profile !== profile);
   const totals = await playlistTotals.of(ofOthers, limit);
   return playlists.filter(({ id }) => !totals.get(id)?.isOutsideLimit);
+}
+
+/** The songs of a deleted playlist aren't looked up, so a person with a limit only gets those that they have known. */
+export const isKnownTo = ({ limit, profile }: ScopedCall['scope'], playlist: DeletedPlaylist): boolean =>
+  !limit || playlist.profile === profile || playlist.deletion.by === profile;
+
+/** Returns a test of whether the limit lets the playlist with an id be named, which may have been deleted. */
+export async function playlistLimitTest(call: ScopedCall, viewer: Viewer): Promise<(id: PlaylistId) => boolean> {
+  if (!call.scope.limit) return () => true;
+
+  const { playlists } = (await call.core.session()).people;
+  const shown = new Set((await playlistsWithin(call, viewer.playlists())).map(({ id }) => id));
+  return (id) => {
+    const deleted = playlists.deleted(id);
+    return deleted ? isKnownTo(call.scope, deleted) : shown.has(id);
+  };
 }
 
 /** Like `viewer.playlist`. @throws PeerError NOT_FOUND, also for a playlist that the limit leaves out */

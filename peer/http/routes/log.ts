@@ -3,15 +3,16 @@
 // it is settled: read the log again for that. A change of networks ends the stream, since another network has another log.
 import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import type { PlaylistId } from '../../../lib/ids.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
-import type { Core } from '../../core/core.ts';
 import { type LogQuery, withDeletion } from '../../core/event-log.ts';
-import type { Scope } from '../../library/scope.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
+import { playlistLimitTest } from '../playlist-scope.ts';
 import { limitTest, openScope } from '../request-scope.ts';
 import type { Handlers, InputOf } from '../route.ts';
+import type { ScopedCall } from '../shared.ts';
 import { withEventNames } from './log-names.ts';
 
 const LIMIT_DEFAULT = 100;
@@ -42,27 +43,32 @@ function queryOf(
 /** The id of an album, artist or genre in the key of a mark, whose event has the name. */
 const MARKED_ID = /\b(?:al|ar|ge)-[0-9a-f]{32}\b/;
 
-/** Returns a test of whether the caller may see an event, which needs its person and its music. */
+/** Returns a test of whether the caller may see an event, which needs its person, its music and its playlist. */
 async function eventTest(
-  core: Core,
+  call: ScopedCall,
   viewer: Viewer,
-  scope: Scope,
 ): Promise<(event: Readonly<Record<string, unknown>>) => boolean> {
-  const isAllowed = await limitTest(core, scope);
+  const isAllowed = await limitTest(call.core, call.scope);
+  const isPlaylistAllowed = await playlistLimitTest(call, viewer);
   return (event) => {
     const music = event['song'] ?? MARKED_ID.exec(String(event['key']))?.[0];
-    return viewer.seesEvent(event) && (typeof music !== 'string' || isAllowed(music));
+    const { playlist } = event;
+    return (
+      viewer.seesEvent(event) &&
+      (typeof music !== 'string' || isAllowed(music)) &&
+      (typeof playlist !== 'string' || isPlaylistAllowed(playlist as PlaylistId))
+    );
   };
 }
 
 export const logHandlers: Handlers<typeof logRoutes> = {
   'GET /api/log': async (call) => {
-    const { core, scope } = call;
+    const { core } = call;
     const { names = false, ...query } = call.query;
     const viewer = await viewerOf(call);
     const log = await core.eventLog.read(
       queryOf(query, query.profile === undefined ? undefined : (await core.person(query.profile)).profile),
-      viewer.isUnrestricted ? undefined : await eventTest(core, viewer, scope),
+      viewer.isUnrestricted ? undefined : await eventTest(call, viewer),
     );
     return names ? { ...log, events: await withEventNames(call, log.events) } : log;
   },
@@ -73,7 +79,7 @@ export const logHandlers: Handlers<typeof logRoutes> = {
     call.logStreams.follow(call.reply, async (events) => {
       const scope = await openScope(call.core, identity.kind === 'unrestricted' ? undefined : identity.profile);
       return call.core.people(async (people) => {
-        const isShown = await eventTest(call.core, new Viewer(people, identity), scope);
+        const isShown = await eventTest({ core: call.core, scope }, new Viewer(people, identity));
         return events.filter(isShown).map((event) => withDeletion(event, people.playlists));
       });
     });

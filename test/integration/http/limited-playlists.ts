@@ -56,6 +56,20 @@ t.test("another person's playlist is left out if it has songs, but none within t
   t.match(await pageOf(ben, own), { songs: 1, inLibrary: 0 }, 'their own stays');
 });
 
+t.test("Activity doesn't name a playlist that is left out, also once it has been deleted", async (t) => {
+  const id = await create(anna, 'Late night', [adult.id]);
+  await create(anna, 'Early morning', [a]);
+  const activityOf = async ({ caller }: Person): Promise<string> =>
+    (await caller.ask('GET /api/log', { query: { last: 100, names: true } })).text;
+  t.match(await activityOf(anna), 'Late night');
+  t.match(await activityOf(ben), 'Early morning');
+  t.notMatch(await activityOf(ben), 'Late night');
+
+  await get(anna, 'POST /api/playlists/:id/delete', { params: { id }, body: {} });
+  t.match(await activityOf(anna), 'Late night');
+  t.notMatch(await activityOf(ben), 'Late night');
+});
+
 t.test("a music app's edits hit the right entries, and keep those that it can't see", async (t) => {
   const id = await create(anna, 'Car', [adult.id, a, b]);
   await ben.app.ask('updatePlaylist', { playlistId: `pl-${id}`, songIndexToRemove: 0, songIdToAdd: `so-${adult.id}` });

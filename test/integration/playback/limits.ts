@@ -6,6 +6,7 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { houseWithLimitedChild, MARKER } from '../../fixtures/houses/limited-child.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 const { peer, anna, ben, ids, first: adult, copied } = await houseWithLimitedChild(t);
 type Person = typeof ben;
@@ -172,7 +173,9 @@ t.test("the child listens along with a parent's speaker, and only adds songs wit
   t.equal(await change(ben, ANNAS, { devices: [SPEAKER, BENS_PHONE] }), 200);
   t.equal(await change(ben, ANNAS, { index: 1, song: adult.id }), 200);
   await hears(t, adult);
-  t.match((await ben.caller.ask('GET /api/house')).text, adult.title);
+  // The house's activity is reused for a moment.
+  const house = () => ben.caller.ask('GET /api/house');
+  await until('House shows the song', house, ({ text }) => text.includes(adult.title));
 
   const outside = [otherAdult.id];
   for (const body of [{ songs: outside }, { insert: { songs: outside } }, { index: 0, song: otherAdult.id }])

@@ -13,7 +13,7 @@ import type { Outsiders } from './auth/outsiders.ts';
 import type { PlayUrls } from '../streaming/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
-import type { RequestScope } from './request-scope.ts';
+import type { RequestScope } from './auth/request-scope.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 
 /** State shared by all requests to one server. */

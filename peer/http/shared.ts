@@ -10,7 +10,7 @@ import type { LibraryApi, Page } from '../library/browse.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Thing } from '../user-data/mark-records.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { RequestScope } from './request-scope.ts';
+import type { RequestScope } from './auth/request-scope.ts';
 
 /** The part of a call with which songs are looked up. */
 export interface ScopedCall {

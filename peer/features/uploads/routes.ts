@@ -1,7 +1,7 @@
 // Routes for adding music, and for deleting files.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
 import { type Caller, isOwner, viewerOf } from '../../http/auth/viewers.ts';
-import { limitTest } from '../../http/request-scope.ts';
+import { limitTest } from '../../http/auth/request-scope.ts';
 import type { Handlers } from '../../http/route.ts';
 import type { UploadRef } from './requests.ts';
 import type { MusicUploads } from './uploads.ts';

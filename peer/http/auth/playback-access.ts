@@ -11,7 +11,7 @@ import { songWithin } from '../../library/scope.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { isParty } from '../../user-data/party.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
-import type { RequestScope } from '../request-scope.ts';
+import type { RequestScope } from './request-scope.ts';
 import { devicesOf, isSpeaker, queuesFor } from './device-access.ts';
 import { type ScopedCaller, viewerOf } from './viewers.ts';
 

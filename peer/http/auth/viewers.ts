@@ -5,7 +5,7 @@ import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, Viewer } from '../../user-data/viewer.ts';
-import { openScope, type RequestScope } from '../request-scope.ts';
+import { openScope, type RequestScope } from './request-scope.ts';
 import type { Access } from './access.ts';
 
 export interface Caller {

@@ -6,7 +6,7 @@ import { withoutFolderNames } from '../../copies/holders/unreadable-json.ts';
 import { checkSuccessor } from '../auth/password-resets.ts';
 import { readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import { playlistsWithin } from '../playlist-scope.ts';
-import { limitTest } from '../request-scope.ts';
+import { limitTest } from '../auth/request-scope.ts';
 import type { Handlers } from '../route.ts';
 
 /** An owner doesn't see which private playlists others have pinned with the computer's own login. */

@@ -3,7 +3,7 @@
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { limitTest } from '../request-scope.ts';
+import { limitTest } from '../auth/request-scope.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, type ScopedCall, songData, withSongs, written } from '../shared.ts';
 import type { WrittenJson } from '../../../lib/api/fields.ts';

@@ -12,7 +12,7 @@ import type { People } from '../../user-data/user-data.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import { openPlaylist, playlistsWithin } from '../playlist-scope.ts';
-import { limitTest } from '../request-scope.ts';
+import { limitTest } from '../auth/request-scope.ts';
 import type { Handlers } from '../route.ts';
 import { lastKnownTags, type ScopedCall, songData, thingsOf, withNames, written } from '../shared.ts';
 import { answersToOwner } from './users.ts';

@@ -21,7 +21,7 @@ import { listLibraries, tracksOn, within } from '../../library/libraries.ts';
 import { selectAlbums } from '../../library/selections.ts';
 import { yearWithin } from '../../library/partial-albums.ts';
 import { type Caller, readableProfile } from '../auth/viewers.ts';
-import type { RequestScope } from '../request-scope.ts';
+import type { RequestScope } from '../auth/request-scope.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;

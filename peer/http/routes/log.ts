@@ -10,7 +10,7 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
 import { playlistLimitTest } from '../playlist-scope.ts';
-import { limitTest, openScope } from '../request-scope.ts';
+import { limitTest, openScope } from '../auth/request-scope.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import type { ScopedCall } from '../shared.ts';
 import { withEventNames } from './log-names.ts';

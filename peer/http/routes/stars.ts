@@ -4,7 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
-import { limitTest } from '../request-scope.ts';
+import { limitTest } from '../auth/request-scope.ts';
 import type { Handlers } from '../route.ts';
 import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from '../shared.ts';
 import { checkNetworkTag } from '../network-tags.ts';

@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Core } from '../../core/core.ts';
 import type { PlayUrls } from '../../streaming/play-urls.ts';
-import type { RequestScope } from '../request-scope.ts';
+import type { RequestScope } from '../auth/request-scope.ts';
 import type { Content, Format } from './response.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';

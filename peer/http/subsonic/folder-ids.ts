@@ -13,7 +13,7 @@ import type { Directory } from '../../library/folders/directories.ts';
 import type { FolderView } from '../../library/folders/folder-view.ts';
 import { musicOutside } from '../../library/folders/music-outside.ts';
 import { hasWholeArtist } from '../../library/libraries.ts';
-import { openScope } from '../request-scope.ts';
+import { openScope } from '../auth/request-scope.ts';
 import type { Call } from './endpoint.ts';
 import { FOLDER } from './music-folders.ts';
 

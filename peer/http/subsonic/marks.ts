@@ -3,7 +3,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import type { Thing } from '../../user-data/mark-records.ts';
 import type { Rating } from '../../user-data/rating.ts';
-import { openScope } from '../request-scope.ts';
+import { openScope } from '../auth/request-scope.ts';
 import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';

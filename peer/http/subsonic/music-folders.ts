@@ -3,7 +3,7 @@ import type { ScopeKind } from '../../../lib/api/route.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { listLibraries } from '../../library/libraries.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
-import { openScope, type RequestScope } from '../request-scope.ts';
+import { openScope, type RequestScope } from '../auth/request-scope.ts';
 import type { Call } from './endpoint.ts';
 
 /** The folder that holds everything. Apps have stored its id, so it works even while it isn't listed. */

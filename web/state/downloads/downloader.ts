@@ -234,9 +234,7 @@ export class Downloader {
       const latest = await currentLists(followRestore(list, remembered?.playlists), hidden).then(
         (lists) => lists.map((one) => withStoredTracks(one, list, (id) => this.has(id))),
         (error: Error) =>
-          error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
-            ? [asGone(list)]
-            : [list],
+          error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error) ? [asGone(list)] : [list],
       );
       if (latest[0] === list) unchecked.push(list);
       if (JSON.stringify(latest) === JSON.stringify([list])) continue;

@@ -1,9 +1,9 @@
 // The scope of one request to the API or from a music app, through which its handler reads the library.
-import type { Core } from '../core/core.ts';
-import type { LibraryApi } from '../library/browse.ts';
-import { isWithinLimit, type Scope, scopeOf } from '../library/scope.ts';
-import type { SongLookup } from '../library/song-lookup.ts';
-import type { Profile } from '../user-data/base/profile.ts';
+import type { Core } from '../../core/core.ts';
+import type { LibraryApi } from '../../library/browse.ts';
+import { isWithinLimit, type Scope, scopeOf } from '../../library/scope.ts';
+import type { SongLookup } from '../../library/song-lookup.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 
 export interface RequestScope extends Scope {
   /** The person whose limit applies. */

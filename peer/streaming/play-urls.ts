@@ -25,6 +25,8 @@ export interface Playable {
   readonly renderer?: { readonly format: RendererFormat; readonly cover: string | null };
   /** Login of the person who asked for the address, which ends with it. */
   readonly login?: string;
+  /** Whether that person may still hear the song, since they may have been limited meanwhile. */
+  readonly isAllowed?: () => Promise<boolean>;
   /** Whether it was given out without a login, so that it only works while the house is open to its client. */
   readonly isAnonymous?: boolean;
 }

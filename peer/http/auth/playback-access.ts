@@ -9,11 +9,12 @@ import type { Core } from '../../core/core.ts';
 import { isCoverOutside, showsCover } from '../../library/cover-limit.ts';
 import { songWithin } from '../../library/scope.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
 import { isParty } from '../../user-data/party.ts';
-import type { Viewer } from '../../user-data/viewer.ts';
-import type { RequestScope } from './request-scope.ts';
+import { Viewer } from '../../user-data/viewer.ts';
+import { openScope, type RequestScope } from './request-scope.ts';
 import { devicesOf, isSpeaker, queuesFor } from './device-access.ts';
-import { type ScopedCaller, viewerOf } from './viewers.ts';
+import { identityOfAccount, type ScopedCaller, viewerOf } from './viewers.ts';
 
 export class PlaybackAccess {
   readonly #core: Core;
@@ -116,3 +117,10 @@ export class PlaybackAccess {
 
 export const playbackAccessOf = (call: ScopedCaller): PlaybackAccess =>
   new PlaybackAccess(call.core, call.scope, () => viewerOf(call));
+
+/** Returns a check of whether a person may hear a song, for an address that outlives their request. */
+export const laterCheck = (core: Core, account: Account, song: SongId) => async (): Promise<boolean> => {
+  const viewer = (): Promise<Viewer> => core.people((people) => new Viewer(people, identityOfAccount(account)));
+  const access = new PlaybackAccess(core, await openScope(core, account.profile), viewer);
+  return (await access.findId(song)) === song;
+};

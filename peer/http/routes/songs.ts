@@ -8,7 +8,7 @@ import { chaptersJsonOf } from '../../library/chapters.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf, RENDERER_CORS } from '../auth/origins.ts';
-import { playbackAccessOf } from '../auth/playback-access.ts';
+import { laterCheck, playbackAccessOf } from '../auth/playback-access.ts';
 import { dlnaAudioHeaders, readsChunks } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
@@ -84,7 +84,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
 
     const visitor = await access.visitorOf(request);
     return playUrls.create({
-      ...(visitor.kind === 'person' && { login: visitor.login }),
+      ...(visitor.kind === 'person' && { login: visitor.login, isAllowed: laterCheck(core, visitor.account, song) }),
       isAnonymous: visitor.kind === 'stranger',
       song,
       original,
@@ -99,6 +99,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
+    if ((await playable.isAllowed?.()) === false) throw new PeerError('NOT_FOUND', 'there is no such song');
     if (playable.isAnonymous && !core.open) throw new PeerError('FORBIDDEN', 'this house is now private');
     if (playable.isAnonymous) await outsiders.check(request, reply);
 

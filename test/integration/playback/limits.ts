@@ -114,6 +114,21 @@ t.test('saving a song into their own queue unlocks nothing', async (t) => {
   t.equal(await statusOf('POST /api/control', { body: { action: 'next' } }), 404);
 });
 
+t.test('a play URL from before the limit stops working', async (t) => {
+  const limitTo = (libraries?: string[]) =>
+    anna.caller.ask('POST /api/users/libraries', { body: { user: 'Ben', libraries } });
+  const statusAt = async (url: string) => (await fetch(peer.httpUrl + url, { method: 'HEAD' })).status;
+
+  await limitTo();
+  const urls = await Array.fromAsync(
+    [adult, copied],
+    async ({ id }) => (await ben.caller.ask('POST /api/play', { body: { song: id } })).json.url,
+  );
+  t.strictSame(await Promise.all(urls.map(statusAt)), [200, 200]);
+  await limitTo(['Kids']);
+  t.strictSame(await Promise.all(urls.map(statusAt)), [404, 200]);
+});
+
 t.test('a queue from before the limit moves on to a song within it, and pauses after the last', async (t) => {
   const limit = (libraries?: string[]) =>
     anna.caller.ask('POST /api/users/libraries', { body: { user: 'Ben', libraries } });

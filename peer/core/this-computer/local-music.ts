@@ -79,7 +79,7 @@ export interface OwnMusicOptions {
 type LookListener = (folders: ReadonlySet<string> | undefined) => void;
 
 /** @param isNewSong whether the house has never had the audio that the path now holds */
-type FileListener = (change: ScanChange, isNewSong: boolean) => void;
+type FileListener = (change: ScanChange, isNewSong: boolean) => Promise<void> | void;
 
 export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
@@ -292,7 +292,8 @@ export class OwnMusic implements MachineMusic {
     this.#lookListeners.push(listener);
   }
 
-  /** Calls the listener for each song's file that the scanner finds, changes, moves or loses. */
+  /** Calls the listener for each song's file that the scanner finds, changes, moves or loses. The house learns of
+   *  the change when the listener has finished. */
   onFileChange(listener: FileListener): void {
     this.#fileListeners.push(listener);
   }
@@ -544,7 +545,7 @@ export class OwnMusic implements MachineMusic {
     const { catalog, ownRegisters, unreadable } = await this.#options.session();
     const found = change.before ? undefined : change.after?.description;
     const isNewSong = found ? catalog.audiosOf(found.payload).length === 0 : false;
-    for (const listener of this.#fileListeners) listener(change, isNewSong);
+    for (const listener of this.#fileListeners) await listener(change, isNewSong);
 
     await this.#announcer.announce(change, ownRegisters);
     unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));

@@ -98,6 +98,11 @@ export class FolderAnnouncer {
     await (this.#hasKeptRegisters ? this.update() : this.#untilCompared());
   }
 
+  /** Announces the directories that `filesChanged` has noted, without the usual delay. */
+  flush(): Promise<void> {
+    return this.#task.runNow();
+  }
+
   async #untilCompared(): Promise<void> {
     while (!this.#marks && !this.#failure && !this.#task.isStopped) await this.#task.runNow();
     if (this.#failure) throw this.#failure.error;

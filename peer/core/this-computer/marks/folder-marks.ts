@@ -58,6 +58,18 @@ export class FolderMarks {
       onChecked: (paths) => this.#librariesChecked(paths),
     });
     options.files.onChange((_, paths) => this.#announcer?.filesChanged(paths));
+    options.music.onFileChange(({ after }) => after && this.#announceLibraryOf(after.path));
+  }
+
+  /** A song counts as Music until its library is announced, so that has to come first if someone is limited to Music or
+   *  Books. It costs a write for each file, which other houses are spared. */
+  async #announceLibraryOf(file: string): Promise<void> {
+    if (!this.#options.settings.marks.libraries?.some(({ path }) => isAtOrBelow(file, path))) return;
+
+    const { people } = await this.#options.session();
+    await people.settled();
+    const limits = people.accounts.all().flatMap(({ profile }) => people.privacy.librariesOf(profile) ?? []);
+    if (!limits.every(isNamedLibrary)) await this.#announcer?.flush();
   }
 
   subscribeTo(session: Session): void {

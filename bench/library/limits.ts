@@ -106,7 +106,7 @@ async function start(data: string, program: string, stack: AsyncDisposableStack)
   return { peer, token: readFileSync(join(data, 'token'), 'utf8').trim() };
 }
 
-/** Prints each person's median cost as a multiple of the first one's. They take turns, so that load affects all alike. */
+/** Prints each person's median cost as a multiple of the first one's. They take turns, so load affects all alike. */
 async function compare(title: string, people: readonly Person[]): Promise<void> {
   console.log(title);
   for (const name of Object.keys(people[0]?.requests ?? {})) {

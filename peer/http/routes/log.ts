@@ -75,7 +75,7 @@ export const logHandlers: Handlers<typeof logRoutes> = {
 
   'GET /api/log/follow': async (call) => {
     const identity = await identityOf(call);
-    // Privacy settings and limits can change while the stream is open, so each batch is checked against the current ones.
+    // Privacy settings and limits can change while the stream is open, so each batch is checked again.
     call.logStreams.follow(call.reply, async (events) => {
       const scope = await openScope(call.core, identity.kind === 'unrestricted' ? undefined : identity.profile);
       return call.core.people(async (people) => {

@@ -169,7 +169,7 @@ export class FolderLook {
   /** The folders to warn of that are not in `#missing`, with the reason. */
   readonly #refused = new Map<string, string>();
   readonly #problems: LookProblem[] = [];
-  /** They are followed last, so that a folder is found under its real path, or under the one that its songs are known by. */
+  /** New links are followed last, so that a folder is found under its real path, or the one that its songs have. */
   readonly #newLinks: Subfolder[] = [];
 
   constructor(options: FolderLookOptions) {

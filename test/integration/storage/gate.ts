@@ -82,13 +82,17 @@ t.test('a silent place is slow, then away, and returns with no file left open', 
 });
 
 t.test('a data folder inside a place, and a folder with a longer name, work while it is away', async (t) => {
-  const { folder } = place(t);
+  const { folder, gate } = place(t);
   const data = join(folder, 'data');
   mkdirSync(data);
   t.teardown(exemptFromGates(data));
   const disk = stall(folder);
   const refused = t.rejects(fs.readdir(folder), { code: 'ETIMEDOUT' });
-  disk.skip();
+  // The call may have to wait for a thread, and only ages once it runs.
+  await eventually(async () => {
+    disk.skip();
+    return gate.presence;
+  }, 'away');
   await refused;
   t.strictSame(await fs.readdir(data), []);
   t.equal(gateOf(`${folder}2`), undefined);

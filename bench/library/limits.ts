@@ -1,7 +1,7 @@
 // Compares the CPU time of requests in a private house: with one library against release 0.10, and for people who are
 // limited to a twentieth of the songs, or to the rest, against an owner.
 //
-//     node bench/library/limits.ts [SONGS]     default: 100000
+//     node bench/library/limits.ts [SONGS] [ROUNDS]     defaults: 100000 and 3
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ const SONGS = Number(process.argv[2] ?? 100_000);
 const KIDS_SONGS = SONGS / 20;
 const FILES_PER_DIRECTORY = 10;
 const PLAYLIST_SONGS = 200;
-const ROUNDS = 3;
+const ROUNDS = Number(process.argv[3] ?? 3);
 const PASSWORD = 'seven red boats';
 
 const network = closeNetwork('bench-limits');

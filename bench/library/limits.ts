@@ -1,8 +1,8 @@
-// Compares the CPU time of requests in a private house: with one library against release 0.10, and for people who are
-// limited to a twentieth of the songs, or to the rest, against an owner.
+// Compares the CPU time of requests in a private house: with one library against release 0.10, and for someone who is
+// limited to Music, beside a library with a twentieth of the songs, against an owner.
 //
 //     node bench/library/limits.ts [SONGS] [ROUNDS]     defaults: 100000 and 3
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RouteName } from '../../lib/api/request.ts';
@@ -23,9 +23,6 @@ const FILES_PER_DIRECTORY = 10;
 const PLAYLIST_SONGS = 200;
 const ROUNDS = Number(process.argv[3] ?? 3);
 const PASSWORD = 'seven red boats';
-
-const network = closeNetwork('bench-limits');
-const house = { network, id: contentId<NetworkId>(network.name) };
 
 function kidsLibrary(): ForeignLog {
   const origin = contentId<PeerId>('kids');
@@ -68,9 +65,7 @@ async function personOn({ peer, token }: Running, name: string, libraries?: read
   };
   const app = (call: string): Promise<string> => get(`/rest/${call}&u=${name}&p=${password}&v=1.16.1&c=bench&f=json`);
 
-  // Everyone opens music of the same size: from Kids if they may, and otherwise the songs that follow it.
-  const firstSong = libraries?.includes('Music') ? KIDS_SONGS : 0;
-  const ids = Array.from({ length: PLAYLIST_SONGS }, (_, i) => idsAt(firstSong + i).song);
+  const ids = Array.from({ length: PLAYLIST_SONGS }, (_, i) => idsAt(KIDS_SONGS + i).song);
   const songs = await Array.fromAsync(ids, async (id) => JSON.parse(await get(`/api/songs/${id}`)));
   const onAlbums = songs.filter(({ albumId }) => albumId);
   const song = (i: number) => onAlbums[i % onAlbums.length];
@@ -99,7 +94,12 @@ interface Running {
   readonly token: string;
 }
 
-async function start(data: string, program: string, stack: AsyncDisposableStack): Promise<Running> {
+/** Each peer has a house of its own, or those that run together would join each other. */
+async function start(logs: Iterable<ForeignLog>, program: string, stack: AsyncDisposableStack): Promise<Running> {
+  const data = mkdtempSync(join(scratch, 'data-'));
+  const network = closeNetwork('bench-limits');
+  await writeForeignLogs(data, { network, id: contentId<NetworkId>(data), logs });
+
   const peer = await startProgram(['--data', data], { SPOTIFY_PEER_NETWORK_KEY: codeOf(network) }, [], program);
   stack.defer(peer.stop);
   await untilQuiet(peer.child);
@@ -121,29 +121,20 @@ async function compare(title: string, people: readonly Person[]): Promise<void> 
 
 const scratch = mkdtempSync(join(tmpdir(), 'bench-limits-'));
 try {
-  const [current, released, withKids] = ['current', 'released', 'kids'].map((name) => join(scratch, name)) as [
-    string,
-    string,
-    string,
-  ];
-  await writeForeignLogs(current, { ...house, logs: logsOf(SONGS) });
-  for (const copy of [released, withKids]) cpSync(current, copy, { recursive: true });
-  await writeForeignLogs(withKids, { ...house, logs: [kidsLibrary()] });
-
   {
     await using stack = new AsyncDisposableStack();
-    const old = await personOn(await start(released, bundleOfTenth(join(scratch, 'release')), stack), 'Anna');
+    const old = await personOn(await start(logsOf(SONGS), bundleOfTenth(join(scratch, 'release')), stack), 'Anna');
     await compare('One library: 0.10, this version', [
       old,
-      await personOn(await start(current, PROGRAM, stack), 'Anna'),
+      await personOn(await start(logsOf(SONGS), PROGRAM, stack), 'Anna'),
     ]);
   }
 
   await using stack = new AsyncDisposableStack();
-  const running = await start(withKids, PROGRAM, stack);
+  const running = await start([...logsOf(SONGS), kidsLibrary()], PROGRAM, stack);
   const owner = await personOn(running, 'Anna');
-  const limited = [await personOn(running, 'Ben', ['Kids']), await personOn(running, 'Cleo', ['Music'])];
-  await compare('Two libraries: an owner, limited to Kids, limited to Music', [owner, ...limited]);
+  const limited = await personOn(running, 'Ben', ['Music']);
+  await compare('Two libraries: an owner, limited to Music', [owner, limited]);
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }

@@ -17,7 +17,7 @@ import { ifReadable } from './stores/file-rows.ts';
 type Files = Pick<FileStore, 'onChange' | 'pathsOfSong' | 'revision' | 'songsIn'>;
 type ChangeListener = Parameters<Files['onChange']>[0];
 
-/** What a scan has found out about the other paths of folders. */
+/** The other paths of folders, as a scan has found them. */
 export interface FoundPaths {
   readonly paths: ReadonlyMap<string, OtherPath>;
   /** Whether the scan couldn't check a path that isn't among `paths`. */

@@ -29,7 +29,7 @@ export interface ViewQuery {
   readonly inLibrary?: boolean | undefined;
 }
 
-/** Who looks at the playlist. A song outside their limit is shown as a missing one without names, or is left out of a
+/** The playlist's viewer. A song outside their limit is shown as a missing one without names, or is left out of a
  *  smart playlist. */
 export interface Reader {
   readonly limit?: LibraryScope | undefined;

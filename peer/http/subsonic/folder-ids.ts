@@ -47,7 +47,7 @@ export async function openTree({ peer, who, scope }: Call, chosen?: readonly num
 /** The id of the music folder that the top folders and artists are in. */
 export const topIdOf = ({ chosen }: Tree): string => String(chosen.length === 1 ? chosen[0] : FOLDER.id);
 
-/** What an artist's id gets at its end, if their entry holds only a part of their music. */
+/** The suffix of an artist's id, if their entry holds only a part of their music. */
 export const partSuffixOf = ({ chosen }: Tree): string => `-${chosen.join('-') || FOLDER.id}`;
 
 /** Whether a listed artist's entry holds less than their own id opens. */

@@ -1,4 +1,4 @@
-// What music apps get for a folder: its contents, its cover, an archive, and the album or artist that it stands for.
+// A folder as music apps get it: its contents, its cover, an archive, and the album or artist that it stands for.
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import { PeerError } from '../../../lib/errors.ts';

@@ -46,7 +46,7 @@ function publicPlacesOf({ timesStored }: OriginalFile, shown: readonly ShownPath
   return [...locations.map((location) => ({ location })), ...hidden];
 }
 
-/** Where a file really is, if it was scanned through a link to its folder. A file that is a link keeps its own name. */
+/** A file's real path, if it was scanned through a link to its folder. A file that is a link keeps its own name. */
 async function locationOf(path: string): Promise<string> {
   const folder = await lookUpRealPath(dirname(path), { group: 'song files' });
   return displayPath(folder === undefined ? path : join(folder, basename(path)));

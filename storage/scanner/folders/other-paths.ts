@@ -32,7 +32,7 @@ interface Surroundings {
 interface Step {
   readonly path: string;
   readonly folder: string;
-  /** One for each second name that the path goes through. */
+  /** The second names that the path goes through. */
   readonly crossed: readonly SecondName[];
   readonly surroundings: readonly Surroundings[];
 }

@@ -1,4 +1,4 @@
-// What Ben, who is limited to Kids, can hear and queue, and what Anna can play for him.
+// Playback for Ben, who is limited to Kids: his own queue, and the music that Anna plays for him.
 import t, { type Test } from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';

@@ -1,4 +1,4 @@
-// What the scanner has reported in this run that helps to recognise a library's folder at another path.
+// The scanner's reports in this run that help to recognise a library's folder at another path.
 import { dirname } from 'node:path';
 import type { SongId } from '../../../../lib/ids.ts';
 import type { Clock, Millis } from '../../../../lib/time.ts';

@@ -3,6 +3,10 @@ import type { Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 import { addStartOptions } from './start-options.ts';
 
+const ALWAYS_NAMED = `
+Even in a hidden folder, a file without tags is named after its path, and a
+book's series after its folder, as in Author/Series/Book 1 - Title.`;
+
 export function declareGettingStarted(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Setting up:');
@@ -71,6 +75,7 @@ function declareFolders(program: Command): void {
     .description('Let the house browse a music folder by its folder and file names')
     .argument('<dir>', 'One of the music folders', filePath)
     .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', ALWAYS_NAMED)
     .addHelpText('after', examples('folders show ~/Music'))
     .action(async (dir, options) => (await import('../commands/folders.ts')).show(dir, all(options)));
 
@@ -79,6 +84,7 @@ function declareFolders(program: Command): void {
     .description("Keep a music folder's names private again; its songs stay shared")
     .argument('<dir>', 'One of the music folders', filePath)
     .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', ALWAYS_NAMED)
     .addHelpText('after', examples('folders hide ~/Music'))
     .action(async (dir, options) => (await import('../commands/folders.ts')).hide(dir, all(options)));
 

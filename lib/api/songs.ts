@@ -89,6 +89,7 @@ const optionalSongFields = {
     ...maybeId,
     description: "ID of the song's or album's cover, for /api/covers/{id}; null if there is no cover",
   },
+  albumCover: { ...id, description: "ID of the album's cover, if the song has another picture" },
   addedAtMs: { ...count, description: 'When the song was added, in milliseconds since the Unix epoch' },
   nameNumbers: array(count, {
     description: "The numbers in the file's name; absent if it has none, or begins with the track number",

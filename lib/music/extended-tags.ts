@@ -44,6 +44,9 @@ interface SpokenTags {
   /** The number of chapters that didn't fit into `chapters`. */
   readonly chaptersLeftOut?: number;
   readonly series?: Series;
+  /** A series from the folders, or from the tags for TV shows. Unlike `series`, it has no say in which files are one
+   *  book, so that every computer groups a book alike, wherever its files lie. */
+  readonly impliedSeries?: Series;
 }
 
 /** The position in this list is what a register stores. */
@@ -105,9 +108,11 @@ export const NO_EXTENDED_TAGS: ExtendedTags = {
 };
 
 /** Gives no element for music, whose registers so stay as they are. */
-function encodeSpokenTags({ hasOwnFolder, chaptersLeftOut = 0, series }: SpokenTags): unknown[] {
-  if (!hasOwnFolder && chaptersLeftOut === 0 && !series) return [];
-  return [[hasOwnFolder ? 1 : 0, chaptersLeftOut, ...(series ? [series.name, series.part] : [])]];
+function encodeSpokenTags({ hasOwnFolder, chaptersLeftOut = 0, series, impliedSeries }: SpokenTags): unknown[] {
+  const both = [series, impliedSeries];
+  const texts = both.slice(0, both.findLastIndex(Boolean) + 1).flatMap((each) => [each?.name ?? '', each?.part ?? '']);
+  if (!hasOwnFolder && chaptersLeftOut === 0 && texts.length === 0) return [];
+  return [[hasOwnFolder ? 1 : 0, chaptersLeftOut, ...texts]];
 }
 
 /** A register that is too long loses groups from the end, so the longest and least useful ones come last. */
@@ -158,11 +163,12 @@ function decodeContributor(value: unknown): Contributor {
 }
 
 function decodeSpokenTags(value: unknown): SpokenTags {
-  const [hasOwnFolder, chaptersLeftOut, series, part] = list(value);
+  const [hasOwnFolder, chaptersLeftOut, series, part, impliedSeries, impliedPart] = list(value);
   return {
     ...(hasOwnFolder === 1 && { hasOwnFolder: true }),
     ...(count(chaptersLeftOut) > 0 && { chaptersLeftOut: count(chaptersLeftOut) }),
     ...(text(series) !== '' && { series: { name: text(series), part: text(part) } }),
+    ...(text(impliedSeries) !== '' && { impliedSeries: { name: text(impliedSeries), part: text(impliedPart) } }),
   };
 }
 

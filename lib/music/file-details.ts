@@ -19,7 +19,7 @@
 // 12       [[sort name of each artist], [sort name of each album artist], [tag, hash of another reading of it], …]
 // 13       [disc title, album version, release date, original release date, track version if there is one]
 // 14       [[release types], [record labels], for a book or podcast [1 if it has its own folder, number of chapters
-//          left out, series, number in the series]]
+//          left out, series, number in the series, implied series, number in that]]
 // 15       [beats per minute, 1 if explicit or 2 if clean, [ISRCs], [moods], [groupings]]
 // 16       [[works], [[movement name, number, count], …]]
 // 17       contributors, each [role, name] or [role, name, instrument]
@@ -100,7 +100,7 @@ export interface FileDetails extends ExtendedTags {
   readonly trackLoudness: Loudness | null;
   readonly albumLoudness: Loudness | null;
   readonly cover: Cover | null;
-  /** The id of the folder's cover, if the one in the tags is shown instead. It is still copied and restored. */
+  /** The id of the folder's cover, if the one in the tags is shown instead. It may still be the album's cover. */
   readonly unusedCover?: string;
   readonly artistPicture: ArtistPicture | null;
   readonly guestPicture?: GuestPicture;

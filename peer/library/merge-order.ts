@@ -46,7 +46,8 @@ function compareTitles({ title: a }: LibrarySong, { title: b }: LibrarySong): nu
  *  titles. */
 function isEarlier([a]: Disc, [b]: Disc): boolean {
   const compareBy = (rankOf: (song: LibrarySong) => number): number => rankOf(a) && rankOf(b) && rankOf(a) - rankOf(b);
-  const seriesPartOf = ({ albumTags }: LibrarySong): number => Number(albumTags.series?.part) || 0;
+  const seriesPartOf = ({ albumTags }: LibrarySong): number =>
+    Number((albumTags.series ?? albumTags.impliedSeries)?.part) || 0;
   return (compareBy(volumeOf) || compareBy(seriesPartOf) || compareTitles(a, b)) < 0;
 }
 

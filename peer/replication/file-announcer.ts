@@ -4,6 +4,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { mostComplete, hasTitleTag } from '../../storage/library/completeness.ts';
+import { withFactsOfCopies } from '../../storage/library/facts-of-copies.ts';
 import { cueTrackId } from '../../storage/library/entries.ts';
 import type { KnownFile, LossCause } from '../../storage/scanner/known-files.ts';
 import type { OwnRegisters } from './own-registers.ts';
@@ -80,8 +81,11 @@ export class FileAnnouncer {
 
   async #sharedOf({ file }: FileDescription): Promise<Shared | undefined> {
     const copies = await this.#files.copiesOf(file);
-    const whole = mostComplete(copies.flatMap(({ description }) => description ?? []));
+    const descriptions = copies.flatMap(({ description }) => description ?? []);
+    const whole = mostComplete(descriptions);
     const tracks = copies.map(({ cue }) => cue?.tracks ?? []).reduce(fullerTracks, []);
-    return whole && { whole: withTimesStored(whole, copies), tracks, paths: copies.length };
+    return (
+      whole && { whole: withFactsOfCopies(withTimesStored(whole, copies), descriptions), tracks, paths: copies.length }
+    );
   }
 }

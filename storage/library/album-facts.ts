@@ -8,6 +8,7 @@ import {
   type LibrarySong,
   withVersions,
 } from './album-artist-genre.ts';
+import { albumCoverOf } from './album-cover.ts';
 import type { Genre } from './genres.ts';
 import { formerAlbumIdsOf } from './former-ids/former-album-ids.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
@@ -100,12 +101,12 @@ export function releaseDatesOf(encodings: readonly LibrarySong[], year: number):
   };
 }
 
-export function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
+export function factsOf(tracks: Iterable<LibrarySong>): AlbumFacts {
+  const songs = [...tracks];
   const artists = new Map<string, number>();
   const artistsByName = new Map<string, Artist>();
   const years = new Map<string, number>();
   const releaseYears = new Map<string, number>();
-  const covers = new Map<string, number>();
   let last: LibrarySong | undefined;
 
   for (const song of songs) {
@@ -120,7 +121,6 @@ export function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
     const encodings = withVersions(song);
     tally(years, String(encodings.find(({ year }) => year > 0)?.year ?? ''));
     tally(releaseYears, song.albumTags.releaseDate?.slice(0, 4) ?? '');
-    tally(covers, encodings.find(({ cover }) => cover !== '')?.cover ?? '');
 
     if (
       last === undefined ||
@@ -138,6 +138,6 @@ export function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
     year: Number(mostUsed(years.size > 1 && releaseYears.size === 1 ? releaseYears : years)),
     addedSeconds: last?.addedSeconds ?? 0,
     addedBy: last?.addedBy,
-    cover: mostUsed(covers),
+    cover: albumCoverOf(songs),
   };
 }

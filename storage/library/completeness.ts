@@ -18,7 +18,9 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
 function compareReadings(a: FileDescription, b: FileDescription): number {
   const hasDiscFromPath = ({ details }: FileDescription): number => Number(details.guessed.includes('disc'));
   const isBook = ({ tags }: FileDescription): number => Number(tags.genre.some(isAudiobookGenre));
-  return a.file === b.file ? hasDiscFromPath(b) - hasDiscFromPath(a) || isBook(b) - isBook(a) : 0;
+  if (a.file !== b.file) return 0;
+  const movements = b.details.movements.length - a.details.movements.length;
+  return hasDiscFromPath(b) - hasDiscFromPath(a) || isBook(b) - isBook(a) || movements;
 }
 
 /** @returns a negative number if `a` is more complete: by tagged fields, then guessed fields, then the latest edit */

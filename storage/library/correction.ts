@@ -6,7 +6,7 @@ import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
 import { type CreditEdits, withEditedCredits } from './edited-credits.ts';
 import { type FormerId, idsBeforeEdits } from './former-ids/ids-before-edits.ts';
-import { titleWithVersion } from './names.ts';
+import { albumsOfTags, titleWithVersion } from './names.ts';
 import { labelOf, type ManualGrouping, mergedDiscOf, mergeKeyOf } from './manual-grouping.ts';
 import { hasLapsed } from './replaced-tags.ts';
 import { titleWithoutSubtitle } from './spoken/subtitle.ts';
@@ -75,6 +75,14 @@ function chosenDiscOf({ edition, disc }: Correction): number | undefined {
   return merged && (disc === undefined || disc === merged.editBefore) ? merged.disc : disc;
 }
 
+/** An ensemble or composer may stand in for a missing artist. The album had another id before one did, and the file's
+ *  history only has that for the name in its tags. */
+function albumsWithoutStandIn({ tags, details }: FileDescription, edited: Tags): string[] {
+  const names = [...details.composers, ...details.contributors.map(({ name }) => name)];
+  const hasStandIn = details.guessed.includes('artist') && names.includes(tags.artist);
+  return hasStandIn && edited.album !== tags.album ? albumsOfTags({ ...edited, artist: '' }) : [];
+}
+
 /** A file's description with a correction applied. @param others the entry's further files */
 export function corrected(
   file: FileDescription,
@@ -119,7 +127,11 @@ export function corrected(
       ...(genre === undefined ? details : withBookDetails({ ...file.tags, genre: tags.genre }, details)),
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
       ...(added !== undefined && { addedMs: Math.min(added, details.addedMs) }),
-      formerAlbums: [...former.flatMap(({ role, id }) => (role === 'album' ? id : [])), ...details.formerAlbums],
+      formerAlbums: [
+        ...former.flatMap(({ role, id }) => (role === 'album' ? id : [])),
+        ...details.formerAlbums,
+        ...albumsWithoutStandIn(file, tags),
+      ],
       guessed: details.guessed.filter((field) => !(field in fields)),
       sort: {
         ...details.sort,

@@ -7,6 +7,7 @@ import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { bestPictured, guestPictureOf } from './artist-picture-rank.ts';
 import { compareCompleteness } from './completeness.ts';
+import { withFactsOfCopies } from './facts-of-copies.ts';
 import type { UnreadableTable } from './table/unreadable-table.ts';
 
 export interface Holding<File = FileDescription> {
@@ -77,7 +78,13 @@ export function withEarlierFiles(holdings: readonly Holding[]): readonly Holding
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
 export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>
-  mergeFiles(id, withSharedChapters(withSharedPictures(holdings)), context, compareCompleteness);
+  mergeFiles(id, withSharedChapters(withSharedPictures(withSharedFacts(holdings))), context, compareCompleteness);
+
+function withSharedFacts(holdings: readonly Holding[]): readonly Holding[] {
+  if (holdings.length <= 1) return holdings;
+  const all = holdings.map(({ description }) => description);
+  return holdings.map((holding) => ({ ...holding, description: withFactsOfCopies(holding.description, all) }));
+}
 
 /** Several computers may have one file, while only one of them has its artist's picture next to it. */
 function withSharedPictures(holdings: readonly Holding[]): readonly Holding[] {

@@ -20,6 +20,7 @@ import type { KnownFile, SidecarPaths } from './known-file.ts';
 import { readUpTo } from './tags/beside-music.ts';
 import { artistPicturesIn, coversIn, detailsOf } from './tags/details.ts';
 import { FolderFacts, FolderFactsCache } from './tags/folder-facts.ts';
+import { withFolderSeries } from './tags/folder-series.ts';
 import { type Between, type FileHashes, hashFile } from './hash-file.ts';
 import { knownHashes, type OpenFile } from './known-hashes.ts';
 import { findLayout } from './formats/layout.ts';
@@ -212,7 +213,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
     inode: stats.ino,
     ...(hashes.audioHash && { audioHash: hashes.audioHash }),
     ...(blankFrame && { blankFrame }),
-    description: portraits.addTo(song),
+    description: portraits.addTo(withFolderSeries(song, name, cue?.tracks)),
     sidecars,
     ...(cue && { cue: { ...cue, tracks: cue.tracks.map(portraits.addTo) } }),
     ...(guestFiles && { guestStamp: guestFiles.stamp }),

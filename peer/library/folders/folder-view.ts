@@ -137,7 +137,7 @@ export class FolderView {
 
   toJson(directory: Directory): FolderJson {
     const track = this.firstTrackOf(directory);
-    const cover = track?.cover || track?.album?.of.cover || null;
+    const cover = track?.album?.of.cover || track?.cover || null;
     return { id: directory.id, name: directory.name, songs: this.totalOf(directory), cover };
   }
 }

@@ -12,6 +12,7 @@ import { wordsOf } from '../search/words.ts';
 export interface BookTags {
   readonly narrators: readonly string[];
   readonly series: Series | undefined;
+  readonly impliedSeries: Series | undefined;
 }
 
 const NARRATOR = 'narrator';
@@ -46,25 +47,31 @@ function borrowedNarrators(
 }
 
 /** The book tags that a description still has, for when an edit of the genre turns music into a book or back. */
-function announcedTags({ contributors, series, movements: [movement] }: FileDetails): BookTags {
+function announcedTags({ contributors, series, impliedSeries, movements: [movement] }: FileDetails): BookTags {
   return {
     narrators: contributors.filter(({ role }) => role === NARRATOR).map(({ name }) => name),
     series: series ?? (movement && { name: movement.name, part: String(movement.number || '') }),
+    impliedSeries,
   };
 }
 
+export const isBook = ({ genre }: Tags): boolean => genre.some(isAudiobookGenre) && !genre.some(isPodcastGenre);
+
 /** A file's details with its narrators and series if it is a book, and without them if it isn't. */
 export function withBookDetails(tags: Tags, details: FileDetails, read = announcedTags): FileDetails {
-  const isBook = tags.genre.some(isAudiobookGenre) && !tags.genre.some(isPodcastGenre);
   const others = details.contributors.filter(({ role }) => role !== NARRATOR);
-  if (!isBook) {
-    if (!details.series && others.length === details.contributors.length) return details;
-    const { series: _, ...rest } = details;
+  if (!isBook(tags)) {
+    if (!details.series && !details.impliedSeries && others.length === details.contributors.length) return details;
+    const { series: _, impliedSeries: __, ...rest } = details;
     return { ...rest, contributors: others };
   }
 
-  const { narrators, series } = read(details);
+  const { narrators, series, impliedSeries } = read(details);
   const names = new Set((narrators.length > 0 ? narrators : borrowedNarrators(tags, details)).flatMap(peopleIn));
   const contributors = [...Array.from(names, (name) => ({ role: NARRATOR, name })), ...others];
-  return { ...details, contributors: contributors.slice(0, CONTRIBUTORS_MAX), ...(series && { series }) };
+  return {
+    ...details,
+    contributors: contributors.slice(0, CONTRIBUTORS_MAX),
+    ...(series ? { series } : impliedSeries && { impliedSeries }),
+  };
 }

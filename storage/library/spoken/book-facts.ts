@@ -12,12 +12,15 @@ function majorityOf(texts: readonly string[]): string {
 }
 
 /** A name or number that changes from file to file is that of a chapter, and says nothing about the book. */
-export function seriesOf(files: readonly AlbumTags[]): Series | undefined {
-  const tagged = files.flatMap(({ series }) => series ?? []);
-  const name = majorityOf(tagged.map((series) => series.name));
+function agreedSeries(all: readonly Series[]): Series | undefined {
+  const name = majorityOf(all.map((series) => series.name));
   if (name === '') return undefined;
-  return { name, part: majorityOf(tagged.filter((series) => series.name === name).map(({ part }) => part)) };
+  return { name, part: majorityOf(all.filter((series) => series.name === name).map(({ part }) => part)) };
 }
+
+export const seriesOf = (files: readonly AlbumTags[]): Series | undefined =>
+  agreedSeries(files.flatMap(({ series }) => series ?? [])) ??
+  agreedSeries(files.flatMap(({ impliedSeries }) => impliedSeries ?? []));
 
 /** Those who read the most files come first, and then the order of the tags decides. */
 export function narratorsOf(files: readonly AlbumTags[]): string[] {

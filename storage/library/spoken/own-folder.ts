@@ -19,7 +19,8 @@ export interface OwnFolder {
   readonly name: string;
 }
 
-function isOwnFolder(name: string | undefined): boolean {
+/** Whether a folder's name may be that of one book, show or series. */
+export function isOwnFolder(name: string | undefined): boolean {
   if (name === undefined || genreOfFolder(name)) return false;
   const key = keyBeforeBrackets(name);
   return !GENERIC_FOLDERS.has(key) && !MIXED_FOLDERS.has(key) && !SHELVES.test(key);

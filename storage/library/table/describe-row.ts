@@ -82,6 +82,7 @@ function flagsOf(entry: Entry, { song, tags, details, excerpt }: FileDescription
     (entry.role ? FLAG[entry.role] : 0) |
     (isReissue ? FLAG.reissue : 0) |
     (entry.places.isDeletedPart ? FLAG.deletedPart : 0) |
+    (details.cover === entry.shown.description.details.cover ? 0 : FLAG.chosenCover) |
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
     (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle)
   );
@@ -158,6 +159,10 @@ function writeTags(columns: Columns, shown: FileDescription & ManualGrouping, di
 function writePictures(columns: Columns, shown: FileDescription, others: readonly FileDescription[]): void {
   const cover = shown.details.cover ?? others.find((other) => other.details.cover)?.details.cover;
   cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
+  const unusedCover =
+    shown.details.unusedCover ?? others.find((other) => other.details.unusedCover)?.details.unusedCover;
+  cells[COLUMN.unusedCover] = unusedCover && unusedCover !== cover?.id ? columns.covers.numberOf(unusedCover) : 0;
+
   const [artistPicture, picturedArtist] = pictureTextsOf([shown, ...others]);
   cells[COLUMN.artistPicture] = columns.covers.numberOf(artistPicture);
   cells[COLUMN.picturedArtist] = columns.texts.numberOf(picturedArtist);

@@ -45,6 +45,7 @@ export interface AlbumTags extends ManualGrouping {
   readonly conductors?: readonly string[] | undefined;
   readonly narrators?: readonly string[] | undefined;
   readonly series?: Series | undefined;
+  readonly impliedSeries?: Series | undefined;
 }
 
 export interface Format {
@@ -125,13 +126,14 @@ export const albumTagsOf = ({ tags, details, recording, edition }: FileDescripti
   conductors: namesWithRole(details.contributors, 'conductor'),
   narrators: namesWithRole(details.contributors, 'narrator'),
   series: details.series,
+  impliedSeries: details.impliedSeries,
   recording,
   edition,
 });
 
 /** Texts that find an album, besides its name and artist. */
-export const albumKeywordsOf = ({ discTitle, series, narrators = [] }: AlbumTags): string[] =>
-  [ownDiscTitle(discTitle), series?.name ?? '', ...narrators].filter((text) => text !== '');
+export const albumKeywordsOf = ({ discTitle, series, impliedSeries, narrators = [] }: AlbumTags): string[] =>
+  [ownDiscTitle(discTitle), (series ?? impliedSeries)?.name ?? '', ...narrators].filter((text) => text !== '');
 
 const SEARCHED_ROLES: ReadonlySet<string> = new Set(['conductor', 'narrator', 'performer']);
 
@@ -146,7 +148,8 @@ export function keywordsOf({ tags, details }: FileDescription, others: readonly 
     texts.push(latinSpelling(tags[field], details.sort[field]));
   texts.push(latinSpelling(tags.artist, details.artistSorts.join(' ')), details.albumVersion);
 
-  texts.push(...details.composers, ...details.works, ownDiscTitle(details.discTitle), details.series?.name ?? '');
+  texts.push(...details.composers, ...details.works, ownDiscTitle(details.discTitle));
+  texts.push((details.series ?? details.impliedSeries)?.name ?? '');
   for (const { role, name } of details.contributors) if (SEARCHED_ROLES.has(role)) texts.push(name);
   texts.push(...tags.genre, tags.year > 0 ? String(tags.year) : '');
 

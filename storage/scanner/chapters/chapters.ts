@@ -7,7 +7,7 @@ import { cleanText } from '../tags/clean-text.ts';
 import { type NativeTags, tagNames } from '../tags/native-tags.ts';
 import type { ParsedFile, ParsedTags } from '../tags/parse-tags.ts';
 import { mp4Chapters } from './mp4-chapters.ts';
-import { overDriveMarkers } from './overdrive-markers.ts';
+import { overDriveChapterMarkers } from './overdrive-markers.ts';
 import { shortenTitles } from './short-titles.ts';
 
 /** Reads a time such as 01:02:30.500 or 62:30.500. */
@@ -22,7 +22,7 @@ function commentChapters(tags: NativeTags): Chapter[] {
 }
 
 const overDriveChapters = ({ id3v2 }: ParsedTags): Chapter[] =>
-  overDriveMarkers(id3v2?.texts ?? []).map(({ name, time }) => ({ startMs: clockMs(time), title: name }));
+  overDriveChapterMarkers(id3v2?.texts ?? []).map(({ name, time }) => ({ startMs: clockMs(time), title: name }));
 
 /** @returns the chapters that start within the song, in order; none if there is only one */
 export function chaptersOf(file: ParsedFile, parsed: ParsedTags, tags: NativeTags, durationMs: number): Chapter[] {

@@ -112,6 +112,7 @@ function detailsOf({ fields, album }: CueTrack, tags: Tags, whole: FileDescripti
     ...NO_DETAILS,
     ...{ addedMs, changedMs, compilation, samplesPerSecond, channels, bitsPerSample, cover, folder },
     ...{ discTitle, albumVersion, originalReleaseDate, releaseTypes, recordLabels },
+    ...(details.unusedCover && { unusedCover: details.unusedCover }),
     releaseDate: tags.year === whole.tags.year ? details.releaseDate : '',
     // Rippers write zeros for a disc without ISRCs.
     isrcs: /^[A-Z]{2}[A-Z\d]{3}\d{7}$/.test(isrc) ? [isrc] : [],

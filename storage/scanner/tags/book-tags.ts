@@ -1,4 +1,4 @@
-// Reads a book's narrators and series, under the names that Audiobookshelf, Libation and Mp3tag write.
+// Reads a book's narrators and series, under the names that Audiobookshelf, Libation, Mp3tag and ffmpeg write.
 import type { Series } from '../../../lib/music/extended-tags.ts';
 import type { BookTags } from '../../library/spoken/book-details.ts';
 import { splitNames } from './credits.ts';
@@ -11,13 +11,15 @@ const NAMES = {
   seriesPart: tagNames('SERIES-PART PART'),
   movementNumber: tagNames('MOVEMENT MVIN MVI ©mvi MOVEMENTNUMBER'),
   grouping: tagNames('GROUPING GRP1 GP1 ©grp TIT1 TT1'),
+  show: tagNames('tvsh'),
+  episode: tagNames('tven tves'),
 };
 
 /** Finds the number in "02", "Book 2" and "2/7", the "2.5" of a story between two books, and an omnibus's "1-3". */
 const PART = /0*(\d{1,4}(?:[.,]\d{1,3})?(?:-\d{1,4})?)/;
 const NAME_WITH_PART = /^(.+?),? (?:#|Book )(\d[\d.-]*)$/;
 
-const partIn = (text: string): string | undefined => PART.exec(text)?.[1]?.replace(',', '.');
+export const partIn = (text: string): string | undefined => PART.exec(text)?.[1]?.replace(',', '.');
 
 /** A book can be in several series, separated by semicolons. The first one counts. */
 const firstIn = (text: string): string => (text.split(';')[0] as string).trim();
@@ -32,7 +34,14 @@ function seriesOf(tags: NativeTags): Series | undefined {
   return { name, part: part ?? '' };
 }
 
+function showOf(tags: NativeTags): Series | undefined {
+  const name = firstIn(tags.first(NAMES.show));
+  if (name === '') return undefined;
+  return { name, part: tags.parse(NAMES.episode, partIn) ?? tags.parse(NAMES.seriesPart, partIn) ?? '' };
+}
+
 export const bookTagsOf = (tags: NativeTags): BookTags => ({
   narrators: splitNames(tags.find(NAMES.narrator)),
   series: seriesOf(tags),
+  impliedSeries: showOf(tags),
 });

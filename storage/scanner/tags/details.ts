@@ -2,9 +2,11 @@
 import type { IPicture } from 'music-metadata';
 import type { FileDetails, MusicBrainzIds } from '../../../lib/music/file-details.ts';
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import type { Tags } from '../../../lib/music/song.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { cleanNumber } from './clean-text.ts';
-import { type Credit, creditOf, splitNames } from './credits.ts';
-import { extendedTagsOf } from './extended-details.ts';
+import { type Credit, creditOf } from './credits.ts';
+import { composersOf, extendedTagsOf } from './extended-details.ts';
 import { tagNames } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
 import { isUnknownArtist } from './path-words.ts';
@@ -12,8 +14,6 @@ import type { Silence } from './silence.ts';
 import { gainsOf } from './tag-gains.ts';
 import { otherNamesOf, type TagTexts } from './tags.ts';
 import { sideOf } from './track-numbers.ts';
-
-const COMPOSER = tagNames('COMPOSER TCOM TCM ©wrt WM/Composer');
 
 const CREDIT_NAMES = {
   artist: {
@@ -88,7 +88,7 @@ function creditIn(
 export interface DetailsWith {
   readonly texts: TagTexts;
   readonly silence: Silence;
-  readonly shown: { readonly artist: string; readonly albumArtist: string };
+  readonly shown: Pick<Tags, 'albumArtist' | 'artist' | 'genre'>;
   /** The chosen cover, and the lyrics from a sidecar file. */
   readonly beside: Pick<FileDetails, 'cover' | 'lyricsFile'>;
   /** Whether the tags hold lyrics. */
@@ -109,7 +109,7 @@ export function detailsOf(
     ids: musicBrainz.albumArtists.length,
   });
 
-  const extended = extendedTagsOf(native);
+  const extended = extendedTagsOf(native, { isMusic: !shown.genre.some(isAudiobookGenre) });
   const side = sideOf(native);
 
   return {
@@ -132,7 +132,7 @@ export function detailsOf(
     artistSorts: artists.sorts,
     albumArtists: albumArtists.names,
     albumArtistSorts: albumArtists.sorts,
-    composers: splitNames(native.find(COMPOSER)),
+    composers: composersOf(native),
     musicBrainz,
     sort: {
       title: texts.first('titleSort'),

@@ -15,7 +15,9 @@ const NAMES = {
   bpm: tagNames('BPM TBPM TBP tmpo WM/BeatsPerMinute'),
   // ID3v2 comments with other descriptions are the private data of programs, such as iTunNORM and iTunSMPB.
   comment: tagNames('COMMENT COMM COM COMM:Comment ©cmt DESCRIPTION ICMT COMM:ID3v1Comment'),
+  composer: tagNames('COMPOSER TCOM TCM ©wrt WM/Composer'),
   discTitle: tagNames('DISCSUBTITLE TSST SETSUBTITLE WM/SetSubTitle'),
+  ensemble: tagNames('ENSEMBLE ORCHESTRA'),
   explicit: tagNames('ITUNESADVISORY rtng EXPLICIT'),
   grouping: tagNames('GROUPING GRP1 GP1 ©grp WM/ContentGroupDescription CONTENTGROUP'),
   contentGroup: tagNames('TIT1 TT1'),
@@ -26,6 +28,8 @@ const NAMES = {
   movement: tagNames('MOVEMENTNAME MVNM MVN ©mvn'),
   movementNumber: tagNames('MOVEMENT MVIN MVI ©mvi MOVEMENTNUMBER'),
   movementCount: tagNames('MOVEMENTTOTAL ©mvc'),
+  part: tagNames('PART'),
+  partNumber: tagNames('PARTNUMBER'),
   performer: tagNames('PERFORMER'),
   releaseType: tagNames('RELEASETYPE MUSICBRAINZ_ALBUMTYPE'),
   trackVersion: tagNames('SUBTITLE VERSION TIT3 TT3 WM/SubTitle'),
@@ -76,6 +80,15 @@ function listedPeople(tags: NativeTags): Contributor[] {
   });
 }
 
+export const composersOf = (tags: NativeTags): string[] => splitNames(tags.find(NAMES.composer));
+const ensemblesOf = (tags: NativeTags): string[] => splitNames(tags.find(NAMES.ensemble));
+
+/** The name to show for a piece of music without an artist. Only a classical work is known by its composer. */
+export function standInArtistOf(tags: NativeTags): string {
+  const isClassical = tags.first(NAMES.work) !== '' || movementsOf(tags, { isMusic: true }).length > 0;
+  return ensemblesOf(tags)[0] ?? (isClassical ? composersOf(tags)[0] : undefined) ?? '';
+}
+
 function contributorsOf(tags: NativeTags): Contributor[] {
   const credited = Object.entries(ROLES).flatMap(([role, names]) =>
     splitNames(tags.find(names)).map((name) => ({ role, name })),
@@ -88,15 +101,33 @@ function contributorsOf(tags: NativeTags): Contributor[] {
       const [, name = text, instrument] = /^(.+?) \((.+)\)$/.exec(text) ?? [];
       return performer(name, instrument);
     });
-  const all = [...credited, ...listedPeople(tags), ...performers];
+  const ensembles = ensemblesOf(tags).map((name) => performer(name));
+  const all = [...credited, ...ensembles, ...listedPeople(tags), ...performers];
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()].slice(0, CONTRIBUTORS_MAX);
 }
 
-function movementsOf(tags: NativeTags): Movement[] {
-  const position = tags.first(NAMES.movementNumber);
+const NUMBER = String.raw`(?:\d+(?:[.,-]\d+)?|[ivx]+|one|two|three|four|five|six|seven|eight|nine|ten)\.?`;
+const LABEL = String.raw`(?:part|parte|partie|pt|teil|book|vol|volume|cd|dis[ck]|no)\.? ?`;
+/** Matches "2", "2/7", "2.5", "IV.", "Book 2" and "Part Two of Three". */
+const ONLY_NUMBER = new RegExp(`^(?:${LABEL})?#?${NUMBER}(?: ?(?:/|of) ?${NUMBER})?$`, 'i');
+
+/** The movement in the tag PART. Files that have one often repeat the work as the title of each movement. */
+export function partNameOf(tags: NativeTags): string {
+  const text = tags.first(NAMES.part);
+  return ONLY_NUMBER.test(text) ? '' : text;
+}
+
+interface Kind {
+  /** Books keep their place in a series in PART. */
+  readonly isMusic: boolean;
+}
+
+function movementsOf(tags: NativeTags, { isMusic }: Kind): Movement[] {
+  const part = isMusic ? partNameOf(tags) : '';
+  const position = tags.first(NAMES.movementNumber) || (part && tags.first(NAMES.partNumber));
   const [, number, total] = /^(\d+)(?: ?\/ ?(\d+))?$/.exec(position) ?? [];
   // Some taggers keep the name in MOVEMENT.
-  const name = tags.first(NAMES.movement) || (number === undefined ? position : '');
+  const name = tags.first(NAMES.movement) || part || (number === undefined ? position : '');
   if (name === '') return [];
   const count = cleanNumber(Number(total ?? tags.first(NAMES.movementCount)), TAG_NUMBER_MAX);
   return [{ name, number: cleanNumber(Number(number), TAG_NUMBER_MAX), count }];
@@ -128,11 +159,14 @@ export const trackVersionOf = (tags: NativeTags): string =>
 export const releaseTypesOf = (tags: NativeTags): string[] =>
   distinct(tags.find(NAMES.releaseType).texts.flatMap((text) => text.split(/[;,/]/)));
 
-export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSorts' | 'albumArtistSorts' | 'chapters'> {
+export function extendedTagsOf(
+  tags: NativeTags,
+  kind: Kind,
+): Omit<ExtendedTags, 'artistSorts' | 'albumArtistSorts' | 'chapters'> {
   const list = (names: TagNames, separator = /;/): string[] =>
     distinct(tags.find(names).texts.flatMap((text) => text.split(separator)));
   const { releaseDate, originalReleaseDate } = datesOf(tags);
-  const movements = movementsOf(tags);
+  const movements = movementsOf(tags, kind);
   // TIT1 is the grouping, except for iTunes since 12.5, which keeps the work there and the grouping in GRP1.
   const isWork = movements.length > 0 || tags.first(NAMES.iTunesGrouping) !== '';
   const groupings = list(NAMES.grouping);

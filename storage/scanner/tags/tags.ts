@@ -15,9 +15,9 @@ import { isBy, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTIST
 import { datesOf } from './tag-dates.ts';
 import { type FileNames, hasDefaultDisc, partOf, positionInPath, positionInTags } from './track-numbers.ts';
 import { unknownCdOf } from './unknown-cd.ts';
-import { titleWithVersion } from '../../library/names.ts';
+import { titleWithMovement, titleWithVersion } from '../../library/names.ts';
 import { type OwnFolder, ownFolderOf } from '../../library/spoken/own-folder.ts';
-import { releaseTypesOf, trackVersionOf } from './extended-details.ts';
+import { partNameOf, releaseTypesOf, standInArtistOf, trackVersionOf } from './extended-details.ts';
 
 /** Reads a text again that was taken for Latin-1. */
 export type DecodeLatin1 = (bytes: Uint8Array) => string;
@@ -211,6 +211,10 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
   };
 
   if (spoken) Object.assign(shown, namesOfBook(spoken, shown, said));
+  else {
+    shown.title = titleWithMovement(shown.title, partNameOf(texts.native));
+    shown.artist ||= standInArtistOf(texts.native);
+  }
 
   // An album artist under an unusual name gives way to edits, which were made without it (library/correction.ts).
   const isUnusual = (field: Guessable): boolean => field === 'albumArtist' && said[field] !== '' && !texts.hasUsualName('albumArtist');

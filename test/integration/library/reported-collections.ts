@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import * as collections from '../../fixtures/collections/collections.ts';
-import type { File } from '../../fixtures/collections/files.ts';
+import { type File, picture, song } from '../../fixtures/collections/files.ts';
+import { flac } from '../../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settledPeer } from '../../fixtures/peer.ts';
@@ -250,4 +251,55 @@ check(
 
 check('a DSF song is listed with the rest of its album', { files: collections.dsfAndFlac, songs: 2 }, (t, { songs }) =>
   t.same(titles(songs), ['One Bit', 'Sixteen Bits']),
+);
+
+const roadMix = (): File[] => [
+  ...['Ada Reed', 'Ben Moss', 'Cy Heath'].map((artist, i): File => {
+    const cover = picture('', 20 + i)[1] as Buffer;
+    const tags = {
+      title: `Mile ${i + 1}`,
+      artist,
+      albumArtist: 'Various Artists',
+      album: 'Road Mix',
+      track: i + 1,
+      cover,
+    };
+    return [`Road Mix/0${i + 1}.flac`, flac({ seconds: 1, frequency: 300 + 20 * i, tags })];
+  }),
+  picture('Road Mix/cover.png', 60),
+];
+
+const symphony = (): File[] =>
+  ['1. Allegro', '2. Adagio', '3. Menuetto'].map((PART, i) => {
+    const tags = { TITLE: 'Symphony No. 4', ALBUM: 'Symphony No. 4', ENSEMBLE: 'Weser Players', PART };
+    return song(`Reinholt/0${i + 1}.flac`, tags, { sound: PART });
+  });
+
+const hedgeTales = (): File[] =>
+  ['Yarrow', 'Briar'].map((TITLE, i) =>
+    song(`Audiobooks/Una Brook/Hedge Tales/Book ${i + 1} - ${TITLE}/a.mp3`, {
+      TITLE,
+      ALBUM: TITLE,
+      ARTIST: 'Una Brook',
+    }),
+  );
+
+check(
+  "a compilation's cover file, a symphony's movements and the series in a folder's name reach every computer",
+  { files: () => [...roadMix(), ...symphony(), ...hedgeTales()], songs: 8 },
+  async (t, { peer, get, albums }) => {
+    const widthOf = async ({ cover }: any): Promise<number> =>
+      Buffer.from(await (await fetch(`${peer.httpUrl}/api/covers/${cover}`)).arrayBuffer()).readUInt32BE(16);
+    const mix = albums.find(({ name }) => name === 'Road Mix');
+    t.same(await Promise.all([mix, ...mix.tracks].map(widthOf)), [60, 20, 21, 22]);
+
+    t.same(titles((await get('search?q=Menuetto')).songs), ['Symphony No. 4: 3. Menuetto']);
+    t.equal((await get('search?q=Weser+Players')).songs.length, 3);
+
+    const books = (await get('search?q=Hedge+Tales&groups=true')).albums;
+    t.same(
+      books.map(({ name, series }: any) => `${series.part} ${name}`),
+      ['1 Yarrow', '2 Briar'],
+    );
+  },
 );

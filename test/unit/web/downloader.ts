@@ -7,6 +7,7 @@ const openPage = await webPage(
   'state/downloads/owner.ts',
   'state/player/now.ts',
   'api/connection.ts',
+  'api/offline.ts',
   'api/session.ts',
   'api/this-device.ts',
 );
@@ -43,7 +44,7 @@ async function phoneWith(t: Test, { lists, stored = [], changes = [], respond }:
   web.isPlayerTab.value = true;
   web.owner.value = { networkTag: 'home', store, outbox: { all: () => [], playlistChanges: () => changes } };
   await pass();
-  return { web, audio };
+  return { web, audio, covers: of('covers') };
 }
 
 t.test('removing an album keeps a song that was added to a downloaded playlist offline', async (t) => {
@@ -71,4 +72,24 @@ t.test('a book in one file shows how much of it has arrived', async (t) => {
   const { web } = await phoneWith(t, { lists: [book], respond });
   await pass(2_000);
   t.match(web.progressOf(book), { done: 0, share: 0.4, text: '40% downloaded' });
+});
+
+t.test("an album's cover file is stored and shown offline, beside its songs' own pictures", async (t) => {
+  const respond = ({ path }: PageRequest): Response => {
+    if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
+    if (path === '/api/hidden') return Response.json({ songs: [], albums: [], artists: [] });
+    return path.startsWith('/api/covers/') ? new Response('picture') : errorResponse(503, 'INTERNAL');
+  };
+  const songs = [ONE, TWO].map((each) => ({
+    ...each,
+    album: 'Live',
+    albumId: 'al-1',
+    cover: each.id,
+    albumCover: 'cccccccc',
+  }));
+  const trip = { ...TRIP, songs };
+  const { web, covers } = await phoneWith(t, { lists: [trip], stored: songs, respond });
+  await pass(10_000);
+  t.ok(covers.has('cccccccc'));
+  t.equal(web.downloaded.value.album('al-1').cover, 'cccccccc');
 });

@@ -23,7 +23,7 @@ import { asGone, currentList, currentLists, rememberListener } from './lists.ts'
 import { withRoomMade } from './moved-lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
-import { chosenCovers, storeChosenCovers } from './playlist-covers.ts';
+import { listCovers, storeListCovers } from './list-covers.ts';
 import { followRestore } from './restored-playlists.ts';
 
 /** One song arrives while another is being written. */
@@ -120,7 +120,7 @@ export class Downloader {
     const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
     await this.save(list);
     // The next refresh of the lists tries again.
-    await storeChosenCovers([list], this.owner.store).catch(() => this.invalidate());
+    await storeListCovers([list], this.owner.store).catch(() => this.invalidate());
   }
 
   async save(list: Download): Promise<void> {
@@ -247,7 +247,7 @@ export class Downloader {
 
     if (moves.size > 0) await store.moveLists(withRoomMade(moves, unchecked));
     await this.#listsChanged();
-    await storeChosenCovers(this.lists.peek(), store).catch(console.warn);
+    await storeListCovers(this.lists.peek(), store).catch(console.warn);
     await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);
   });
 
@@ -364,7 +364,7 @@ export class Downloader {
       const ids = await store.ids(kind);
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
       const kept = new Set(songs.flatMap((song) => (song ? [song.id, ...picturesOf(song)] : [])));
-      for (const id of chosenCovers(this.lists.peek())) kept.add(id);
+      for (const id of listCovers(this.lists.peek())) kept.add(id);
       if (kind === 'audio') this.#forgetAudioExcept(kept);
       await store.delete(
         kind,

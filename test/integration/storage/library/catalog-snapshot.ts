@@ -214,7 +214,7 @@ t.test('the format number changes whenever snapshots do', async (t) => {
     hash.update('array' in section ? section.array : JSON.stringify(section.value));
   t.same(
     [SNAPSHOT_FORMAT, hash.digest('hex').slice(0, 16)],
-    [18, '541cc81aed0d3d66'],
+    [19, 'a0ae07847b7a8683'],
     'if this fails, increment SNAPSHOT_FORMAT and update both values here',
   );
 });

@@ -135,6 +135,28 @@ t.test("OverDrive's markers are chapters, however long their list is", async (t)
   for (const xml of ['', 'no XML', '</Marker><<&#x110000;<!']) t.strictSame(await loan(xml), []);
 });
 
+t.test("OverDrive's markers inside a chapter are no chapters", async (t) => {
+  async function titlesOf(...names: string[]): Promise<string[]> {
+    const markers = names.map((name, i) => `<Marker><Name>${name}</Name><Time>0:00.${i}00</Time></Marker>`);
+    const xml = `OverDrive MediaMarkers\0<Markers>${markers.join('')}</Markers>`;
+    return (await read(tag(3, [frame(3, 'TXXX', latin1(xml))]), audio)).map(({ title }) => title);
+  }
+
+  const inside = [
+    ...['      Chapter 1 (05:58)', 'Chapter 1 (1:05:58)', '\xa0\xa0Ch. 1 (05:58)', '   Chapter 1'],
+    ...['Chapter 1 (continued)', 'Chapter 1, continued', 'Continued'],
+  ];
+  for (const name of inside)
+    t.strictSame(await titlesOf('Chapter 1', name, name, 'Chapter 2'), ['Chapter 1', 'Chapter 2'], name);
+
+  const real = ['The Year', 'The Year (1947)', 'John (3:16)', 'To Be Continued', '  Indented', 'Letter', 'Letter'];
+  t.strictSame(
+    await titlesOf(...real),
+    real.map((name) => name.trim()),
+  );
+  t.strictSame(await titlesOf('  Five (00:00)', '  Five (04:10)', 'Six'), ['Five (00:00)', 'Six']);
+});
+
 const box = (name: string, ...parts: Buffer[]): Buffer =>
   Buffer.concat([uint32s(8 + Buffer.concat(parts).byteLength), Buffer.from(name), ...parts]);
 

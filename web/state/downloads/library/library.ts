@@ -44,7 +44,7 @@ function albumFromTags(id: string, songs: readonly SongJson[]): AlbumJson {
     sizeBytes: songs.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
     addedAtMs: songs.reduce((latest, { addedAtMs = 0 }) => Math.max(latest, addedAtMs), 0),
     addedBy: null,
-    cover: commonest(songs.map(({ cover }) => cover ?? '')) || null,
+    cover: commonest(songs.map(({ albumCover, cover }) => albumCover ?? cover ?? '')) || null,
   };
 }
 

@@ -66,7 +66,8 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
 
   const { prefixHash, suffixHash, payload, song } = hashes;
   const { start, end } = file.layout.payload;
-  const durationMs = sane(hashes.durationMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
+  // A known length of 0 means that an earlier release couldn't read it.
+  const durationMs = sane(hashes.durationMs || (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
   const { codec, suffix } = codecAndSuffixOf(audio);
 
   const texts = new TagTexts(parsed, decode);

@@ -27,6 +27,7 @@ import { findLayout } from './formats/layout.ts';
 import { blankFrameAt } from './formats/mpeg-frames.ts';
 import { codecAndSuffixOf, parseAudio, type ParsedAudio, refuseUnlessSong, supportedLayout } from './parsed-audio.ts';
 import { silenceOf } from './tags/silence.ts';
+import { withStoredTags } from './tags/stored-tags.ts';
 import { tagsOf, TagTexts } from './tags/tags.ts';
 
 export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures' | 'sidecars'> {
@@ -190,7 +191,8 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const refused: Problem[] = [];
   const covers = await folder.covers.coversOf(path, coversIn(audio.parsed), refused);
   const lyricsFile = await folder.lyricsFor(path);
-  const description = describeFile(audio, { path, name, rootName, stats, hashes, covers, lyricsFile });
+  const read = describeFile(audio, { path, name, rootName, stats, hashes, covers, lyricsFile });
+  const description = audio.parsed.isPartial ? withStoredTags(read, options.known) : read;
 
   const described = { path, name, audio, description };
   const { song, cue, sheetPath, hasUnreadSheets, hasLegacySheets } = await findCue(described, options);

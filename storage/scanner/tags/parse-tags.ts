@@ -1,5 +1,5 @@
 // Parses a file's tags with music-metadata, reading only the blocks that it asks for. If the parser throws halfway, the
-// tags read so far are kept.
+// tags read so far are kept, and marked as partial.
 import type { IAudioMetadata, IFormat, IOptions } from 'music-metadata';
 import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Chapter } from '../../../lib/music/extended-tags.ts';
@@ -13,6 +13,7 @@ import { readDsfHead } from '../formats/layout-dsf.ts';
 import { withoutTagKeys } from '../formats/layout-mp4.ts';
 import { findId3Chunk } from '../formats/layout-riff.ts';
 import type { Layout } from '../formats/layout.ts';
+import { mendMp4 } from '../formats/mended-mp4.ts';
 import type { OggStream } from '../formats/layout-ogg.ts';
 import { flacHeadOf } from '../formats/ogg-flac.ts';
 
@@ -44,6 +45,8 @@ export interface ParsedTags {
   readonly native: IAudioMetadata['native'];
   /** The ID3v2 tag at the start of the file, without the parser's changes. */
   readonly id3v2?: ReturnType<Id3v2['written']>;
+  /** Set if the parser gave up, so that the file may have more tags than these. */
+  readonly isPartial?: true;
 }
 
 /** Loaded on first use, so that a peer that scans nothing doesn't pay for it. */
@@ -66,7 +69,7 @@ async function parse(
   try {
     return withKeptReadings(await parseBlob(blobOf(source, { start, type: CONTAINERS[container].parser }), options));
   } catch {
-    return partial ? withKeptReadings(partial) : { format: {}, common: {}, native: {} };
+    return { ...(partial ? withKeptReadings(partial) : { format: {}, common: {}, native: {} }), isPartial: true };
   }
 }
 
@@ -123,11 +126,26 @@ async function parseMatroska({ source, layout }: ParsedFile, start: number): Pro
   return { format, native, chapters, common: { ...common, picture: [...pictures, ...(common.picture ?? [])] } };
 }
 
-/** Releases up to 0.9 didn't read QuickTime's `mdta` tags. Reading them would pass for retagging, and make edits lapse. */
-async function parseMp4(source: ByteSource, start: number): Promise<ParsedTags> {
-  const parsed = await parse(source, { container: 'mp4', start });
-  if (!parsed.native['iTunes']?.some(({ id }) => id.startsWith('mdta:'))) return parsed;
-  return parse(withoutTagKeys(replaceStart(source, Buffer.alloc(0), start)), { container: 'mp4', start: 0 });
+const parseMp4Bytes = (source: ByteSource): Promise<ParsedTags> => parse(source, { container: 'mp4', start: 0 });
+
+async function parseMendedMp4(source: ByteSource): Promise<ParsedTags | undefined> {
+  const mended = await mendMp4(source, async (file) => !(await parseMp4Bytes(bufferSource(file))).isPartial);
+  if (mended === undefined) return undefined;
+
+  const parsed = await parseMp4Bytes(bufferSource(mended.head));
+  const { duration, bitrate } = parsed.format;
+  if (!duration || !bitrate || mended.audioBytes === undefined) return parsed;
+  // A file that was cut off is shorter than its header says, and mustn't pass for the whole recording.
+  return { ...parsed, format: { ...parsed.format, duration: Math.min(duration, (8 * mended.audioBytes) / bitrate) } };
+}
+
+async function parseMp4(source: ByteSource): Promise<ParsedTags> {
+  const parsed = await parseMp4Bytes(source);
+  if (parsed.isPartial) return (await parseMendedMp4(source)) ?? parsed;
+
+  // Releases up to 0.9 didn't read QuickTime's `mdta` tags. Reading them would pass for retagging, and make edits lapse.
+  const hasKeys = parsed.native['iTunes']?.some(({ id }) => id.startsWith('mdta:'));
+  return hasKeys ? parseMp4Bytes(withoutTagKeys(source)) : parsed;
 }
 
 /**
@@ -145,7 +163,7 @@ export async function parseTags(
   if (stream?.codec === 'flac')
     return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
   if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
-  if (container === 'mp4') return parseMp4(source, start);
+  if (container === 'mp4') return parseMp4(replaceStart(source, Buffer.alloc(0), start));
   if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
 
   if (container === 'wav' || container === 'aiff') {

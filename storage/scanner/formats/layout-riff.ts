@@ -28,14 +28,14 @@ export function findRiffData(source: ByteSource, at: number): Range | undefined 
   return undefined;
 }
 
-/** @returns the offset of the ID3v2 tag in the WAV or AIFF file that begins at `start` */
-export function findId3Chunk(source: ByteSource, start: number): number | undefined {
+/** @returns the offset of the body of the first chunk with this name, in the WAV or AIFF file that begins at `start` */
+export function findChunk(source: ByteSource, start: number, name: RegExp): number | undefined {
   const isBigEndian = source.read(start, 4).toString('latin1') === 'FORM';
   let offset = start + 12;
   for (let i = 0; i < CONTAINER_PARTS_MAX; i++) {
     const header = source.read(offset, 8);
     if (header.byteLength < 8) break;
-    if (/^id3 /i.test(header.toString('latin1'))) return offset + 8;
+    if (name.test(header.toString('latin1'))) return offset + 8;
     const size = isBigEndian ? header.readUInt32BE(4) : header.readUInt32LE(4);
     offset += 8 + size + (size % 2);
   }

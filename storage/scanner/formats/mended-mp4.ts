@@ -2,7 +2,7 @@
 // first box that is malformed or doesn't fit, while players skip such a box.
 import { CONTAINER_PARTS_MAX, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import { bufferSource, type ByteSource } from '../byte-source.ts';
-import { boxesIn } from './layout-mp4.ts';
+import { bodiesAt, boxesIn } from './layout-mp4.ts';
 
 /** The children that we need of each box. QuickTime's `keys` isn't among them, because `mdta` tags aren't read. */
 const CHILDREN = new Map(
@@ -18,7 +18,7 @@ const CHILDREN = new Map(
 );
 
 /** Says whether the parser reads a file to its end. */
-type IsReadable = (file: Buffer) => Promise<boolean>;
+export type IsReadable = (file: Buffer) => Promise<boolean>;
 
 function box(name: string, parts: readonly Buffer[]): Buffer {
   const bytes = Buffer.concat([Buffer.from(`\0\0\0\0${name}`, 'latin1'), ...parts]);
@@ -33,24 +33,36 @@ function childrenOf(body: Buffer): { readonly name: string; readonly body: Buffe
     .map(({ name, body: { start, end } }) => ({ name, body: body.subarray(start, end) }));
 }
 
-/**
- * The items of a tag list that the parser accepts. They are found by the name of their first child, so that an item
- * with a wrong size doesn't hide those after it.
- */
+const ITEM_PARTS = /data|mean|name/g;
+
+/** @returns the end of the row of an item's parts that starts at `start` */
+function endOfParts(list: Buffer, start: number): number {
+  let end = start;
+  while (end + 8 <= list.byteLength && list.toString('latin1', end + 4, end + 8).match(ITEM_PARTS)) {
+    const size = list.readUInt32BE(end);
+    if (size < 8 || end + size > list.byteLength) break;
+    end += size;
+  }
+  return end;
+}
+
+/** The items of a tag list that the parser accepts. They are found by their parts, as their own sizes may be wrong. */
 async function readableItems(list: Buffer, isReadable: IsReadable): Promise<Buffer[]> {
   const items: Buffer[] = [];
-  const children = list.toString('latin1').matchAll(/data|mean|name/g);
-  let taken = 0;
+  let done = 0;
+  // An item's size and name take 8 bytes, and the name of its first part comes 4 bytes later.
+  const starts = list
+    .toString('latin1')
+    .matchAll(ITEM_PARTS)
+    .map(({ index }) => index - 4);
 
-  for (const { index } of children.filter(({ index }) => index - 12 >= taken).take(CONTAINER_PARTS_MAX)) {
-    const start = index - 12;
-    const end = start + list.readUInt32BE(start);
-    if (end <= index || end > list.byteLength) continue;
+  for (const start of starts.filter((start) => start - 8 >= done).take(CONTAINER_PARTS_MAX)) {
+    const end = endOfParts(list, start);
+    if (end === start) continue;
 
-    const item = list.subarray(start, end);
-    if (!(await isReadable(box('moov', [box('udta', [box('ilst', [item])])])))) continue;
-    items.push(item);
-    taken = end;
+    const item = box(list.toString('latin1', start - 4, start), [list.subarray(start, end)]);
+    if (await isReadable(box('moov', [box('udta', [box('ilst', [item])])]))) items.push(item);
+    done = end;
   }
   return items;
 }
@@ -69,31 +81,34 @@ async function mendedBox(name: string, body: Buffer, isReadable: IsReadable): Pr
   return box(name, name === 'meta' ? [Buffer.alloc(4), box('hdlr', [Buffer.alloc(25)]), ...parts] : parts);
 }
 
-export interface MendedMp4 {
-  /** A file with the tags and the description of the tracks, but without audio. */
-  readonly head: Buffer;
-  /** The size of the audio that is really there. Undefined if the file has too many boxes to tell. */
-  readonly audioBytes: number | undefined;
+/** @returns undefined if there are too many to list */
+function topBoxesOf(source: ByteSource): { name: string; start: number; bytes: number }[] | undefined {
+  const boxes = [...boxesIn(source, { start: 0, end: source.size })];
+  if (!boxes.every((each) => each !== undefined)) return undefined;
+  return boxes.map(({ name, body }) => ({ name, start: body.start, bytes: body.end - body.start }));
 }
 
-/** @returns undefined if the file has no `moov` box, or one that is too large to read */
-export async function mendMp4(source: ByteSource, isReadable: IsReadable): Promise<MendedMp4 | undefined> {
-  const found = [...boxesIn(source, { start: 0, end: source.size })];
-  const boxes = found
-    .filter((each) => each !== undefined)
-    .map(({ name, body }) => ({ name, start: body.start, bytes: body.end - body.start }));
-  const isComplete = boxes.length === found.length;
-  const sizeOf = (some: typeof boxes): number => some.reduce((sum, { bytes }) => sum + bytes, 0);
+const sizeOf = (boxes: readonly { readonly bytes: number }[]): number =>
+  boxes.reduce((sum, { bytes }) => sum + bytes, 0);
 
-  // A fragment (`moof`) gives the length of the audio after it, so the last box of a file that was cut off is of no use.
-  const fragments = isComplete ? boxes.slice(0, -1).filter(({ name }) => name === 'moof') : [];
-  const movie = boxes.find(({ name }) => name === 'moov');
-  if (movie === undefined) return undefined;
-  const needed = [...boxes.slice(0, 1).filter(({ name }) => name === 'ftyp'), movie, ...fragments];
-  if (sizeOf(needed) > TAG_READ_BYTES_MAX) return undefined;
+/** The size of the audio that is really there, or Infinity if that can't be told. */
+export function mp4AudioBytes(source: ByteSource): number {
+  return sizeOf(topBoxesOf(source)?.filter(({ name }) => name === 'mdat') ?? [{ bytes: Infinity }]);
+}
+
+/** @returns a file with the tags and the description of the tracks, or undefined if they are missing or too large */
+export async function mendedMp4(source: ByteSource, isReadable: IsReadable): Promise<Buffer | undefined> {
+  const first = (name: string) =>
+    bodiesAt(source, { start: 0, end: source.size }, [name])
+      .slice(0, 1)
+      .map(({ start, end }) => ({ name, start, bytes: end - start }));
+  const movie = first('moov');
+  // A fragment (`moof`) gives the length of the audio after it, so one at the very end has been cut off.
+  const fragments = (topBoxesOf(source) ?? []).slice(0, -1).filter(({ name }) => name === 'moof');
+  const needed = [...first('ftyp'), ...movie, ...fragments];
+  if (movie.length === 0 || sizeOf(needed) > TAG_READ_BYTES_MAX) return undefined;
 
   const parts: Buffer[] = [];
   for (const { name, start, bytes } of needed) parts.push(await mendedBox(name, source.read(start, bytes), isReadable));
-  const audioBytes = isComplete ? sizeOf(boxes.filter(({ name }) => name === 'mdat')) : undefined;
-  return { head: Buffer.concat(parts), audioBytes };
+  return Buffer.concat(parts);
 }

@@ -14,7 +14,7 @@ const NAMES = {
   albumVersion: tagNames('ALBUMVERSION MUSICBRAINZ_ALBUMCOMMENT'),
   bpm: tagNames('BPM TBPM TBP tmpo WM/BeatsPerMinute'),
   // ID3v2 comments with other descriptions are the private data of programs, such as iTunNORM and iTunSMPB.
-  comment: tagNames('COMMENT COMM COM COMM:Comment ©cmt DESCRIPTION ICMT COMM:ID3v1Comment'),
+  comment: tagNames('COMMENT COMM COM COMM:Comment ©cmt DESCRIPTION ICMT ANNO COMM:ID3v1Comment'),
   composer: tagNames('COMPOSER TCOM TCM ©wrt WM/Composer'),
   discTitle: tagNames('DISCSUBTITLE TSST SETSUBTITLE WM/SetSubTitle'),
   ensemble: tagNames('ENSEMBLE ORCHESTRA'),

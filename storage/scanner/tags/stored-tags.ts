@@ -1,7 +1,8 @@
-// Completes a reading that the parser gave up on with what an earlier reading of the same bytes has stored. Otherwise an
-// update of the parser could empty a song's tags, and take it out of its album.
+// Completes a reading that the parser gave up on with what an earlier reading of the same bytes has stored. Otherwise
+// an update of the parser could empty a song's tags, and take it out of its album.
 import { GUESSABLE, type FileDetails, type Guessable } from '../../../lib/music/file-details.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 
 /**
  * These details don't come from the tags, or name something that has to be read from the file whenever it is shown.
@@ -27,13 +28,18 @@ const isEmpty = (value: unknown): boolean =>
 const isTagged = ({ tags, details }: FileDescription, field: Guessable): boolean =>
   Boolean(tags[field]) && !details.guessed.includes(field);
 
+const isBook = ({ tags }: FileDescription): boolean => tags.genre.some(isAudiobookGenre);
+
 /** Stored guesses aren't kept, so a file whose tags an earlier release has lost gets all that can be read now. */
 export function withStoredTags(read: FileDescription, stored: FileDescription | undefined): FileDescription {
   if (stored?.file !== read.file) return read;
 
   const untagged = GUESSABLE.filter((field) => !isTagged(read, field));
-  // An empty field is kept with the others, because a guess from the folder's name could move the song to another album.
   const hasLostTags = untagged.some((field) => isTagged(stored, field));
+  // A folder can make a file a book, and it must stop being one when it is moved out.
+  if (!hasLostTags && isBook(stored) && !isBook(read)) return read;
+
+  // An empty field is kept with the others, because a guess from a folder's name could move the song to another album.
   const lost = hasLostTags ? untagged.filter((field) => !stored.details.guessed.includes(field)) : [];
   const tags = {
     ...read.tags,

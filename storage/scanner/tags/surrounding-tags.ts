@@ -47,10 +47,13 @@ export async function surroundingTags(
   file: Pick<FileDescription, 'payloadBytes' | 'suffix'>,
   surrounding: FileEdges,
 ): Promise<SurroundingTags> {
-  const container = containerOf(file.suffix);
+  const own = containerOf(file.suffix);
+  // These parsers need a header that is part of the audio. The APEv2 tag after it is read as if it ended an MP3.
+  const container = (own === 'ape' || own === 'musepack') && surrounding.suffix.byteLength > 0 ? 'mp3' : own;
   // MP3 and AAC don't state the audio's length, so a parser couldn't skip the zeros. They are left out.
   const payloadBytes = container === 'mp3' || container === 'aac' ? 0 : file.payloadBytes;
   const source = silentSource(surrounding, payloadBytes);
+
   const start = leadingTags(source).end;
   const payload = { start: surrounding.prefix.byteLength, end: surrounding.prefix.byteLength + payloadBytes };
   const id3v2 = readId3v2(source);

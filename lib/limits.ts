@@ -405,8 +405,8 @@ export const HTTP_PICTURE_PIXELS_MAX = 8_192 * 8_192;
 export const PICTURE_BYTES_MAX = 64 * MiB;
 /** Thumbnails are made of pictures with no more pixels than a square of this side: a sleeve at nearly 500 dpi. */
 export const PICTURE_SIDE_MAX = 6_000;
-/** Refused pictures that are recorded with one song, so that its record stays small. */
-export const REFUSED_PICTURES_MAX = 4;
+/** Remarks, such as refused pictures, that are recorded with one song, so that its record stays small. */
+export const FILE_REMARKS_MAX = 4;
 /** Memory for decoding an uploaded picture. It fits a typical progressive JPEG of 6,000 pixels square. */
 export const PICTURE_DECODING_BYTES_MAX = 120 * MiB;
 /** Time to decode one picture. The largest take a few seconds, and ten times as long on a busy core. */

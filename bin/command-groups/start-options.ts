@@ -46,8 +46,8 @@ export function addStartOptions(command: Command): Command {
         '10% of free space)',
     )
     .option(
-      '--tag-encoding <page>',
-      'Encoding for old tags that look garbled, such as gbk or windows-1251 (default: last used, or auto)',
+      '--tag-encoding <pages>',
+      'Code pages of all your old tags, such as windows-1251 or gbk,big5 (default: last used, or auto)',
     )
     .option('--speaker', 'Use this computer as a speaker that other devices can play to (requires mpv)')
     .option('--no-speaker', 'Stop using this computer as a speaker')

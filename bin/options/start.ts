@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline/promises';
 import { buffer as readAll } from 'node:stream/consumers';
 import { parseNetworkName } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type CodePage, codePageNamed } from '../../lib/text/code-pages.ts';
+import { codePageNamed } from '../../lib/text/code-pages.ts';
 import type { PeerOptions } from '../../peer/core/options.ts';
 import type { SettingName } from '../../peer/core/startup/start-plan.ts';
 import { parseHttpAddress } from '../../peer/http/listen.ts';
@@ -82,14 +82,18 @@ function parseReset(lists: readonly string[]): string[] {
   return words.includes('all') ? known : words;
 }
 
-function parseTagEncoding(text: string): CodePage | 'auto' {
-  const page = text.toLowerCase() === 'auto' ? 'auto' : codePageNamed(text);
-  if (page === undefined)
+/** @returns the pages, separated by commas, or 'auto' */
+function parseTagEncoding(text: string): string {
+  if (text.toLowerCase() === 'auto') return 'auto';
+
+  const names = text.split(',').map((name) => name.trim());
+  const unknown = names.find((name) => codePageNamed(name) === undefined);
+  if (unknown !== undefined)
     throw new PeerError(
       'BAD_USAGE',
-      `unknown tag encoding '${text}'; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`,
+      `unknown tag encoding '${unknown}'; try windows-1251, gbk, big5, shift_jis or euc-kr, with commas between several`,
     );
-  return page;
+  return [...new Set(names.map(codePageNamed))].join();
 }
 
 async function networkKey(file: string | undefined): Promise<string | Uint8Array | undefined> {

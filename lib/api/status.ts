@@ -458,7 +458,11 @@ const RolesSchema = array(
 );
 export type RoleJson = Infer<typeof RolesSchema>[number];
 
-export const FilesSchema = array(object({ path: text, reason: text }), { maxItems: FILE_PROBLEMS_MAX });
+const isRemark = {
+  ...flag,
+  description: 'Set if no song is missing: a picture was passed over, or text may be garbled',
+};
+export const FilesSchema = array(object({ path: text, reason: text }, { isRemark }), { maxItems: FILE_PROBLEMS_MAX });
 export type FileProblem = Infer<typeof FilesSchema>[number];
 
 const WorkSchema = object({

@@ -21,9 +21,29 @@ export const CODE_PAGES = [
 ] as const;
 
 /** Windows still writes the names in a ZIP in its region's DOS page. */
-export const DOS_PAGES = ['cp437', 'cp850', 'cp852', 'cp857', 'cp737', 'cp862', 'cp720'] as const;
+const DOS_PAGES = ['cp437', 'cp850', 'cp852', 'cp857', 'cp737', 'cp862', 'cp720'] as const;
 
 export type CodePage = (typeof CODE_PAGES)[number] | 'utf-8';
+export type Page = CodePage | (typeof DOS_PAGES)[number];
+
+/** Macs saved playlists and tables in Mac Roman, but hardly any tags, where offering it garbles western albums. */
+export const FILE_PAGES: readonly CodePage[] = CODE_PAGES;
+export const TAG_PAGES: readonly CodePage[] = CODE_PAGES.filter((page) => page !== 'macintosh');
+export const ZIP_PAGES: readonly Page[] = [...DOS_PAGES, ...TAG_PAGES];
+export const ALL_PAGES: readonly Page[] = ['utf-8', ...CODE_PAGES, ...DOS_PAGES];
+
+/** A word or two in these pages is often valid UTF-8 by chance. */
+export const DOUBLE_BYTE_PAGES: readonly Page[] = ['gbk', 'big5', 'shift_jis', 'euc-kr'];
+
+/** jschardet's names for the pages that it calls differently, or knows only as part of a larger one. */
+export const DETECTOR_NAMES: Partial<Record<Page, string>> = {
+  macintosh: 'mac-roman',
+  ibm866: 'cp866',
+  gbk: 'gb18030',
+  big5: 'big5hkscs',
+  shift_jis: 'cp932',
+  'euc-kr': 'cp949',
+};
 
 /** Names are lowercase, without hyphens and without 'cp' or 'windows' before the number. */
 const NAMES: Record<string, CodePage> = {
@@ -67,4 +87,10 @@ export function codePageNamed(text: string): CodePage | undefined {
     .replace(/[^a-z0-9]/g, '')
     .replace(/^(cp|windows|win|ibm)(?=\d)/, '');
   return Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
+}
+
+/** The pages in a list such as 'cp1251, gbk', in a fixed order. UTF-8 isn't among them, as it is always recognised. */
+export function pagesNamedIn(list: string): CodePage[] {
+  const named = list.split(',').map(codePageNamed);
+  return CODE_PAGES.filter((page) => named.includes(page));
 }

@@ -7,7 +7,6 @@ import type { HttpAddress } from '../../lib/text/http-address.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Role } from '../../lib/protocol/roles.ts';
 import type { Inhibit } from '../../lib/system/stay-awake.ts';
-import type { CodePage } from '../../lib/text/code-pages.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { ListDrives } from '../../storage/disks/drives.ts';
@@ -31,7 +30,7 @@ export interface PeerOptions extends StartRequest {
   /** Roles that this machine may hold. Default: all. */
   readonly roles?: readonly Role[] | undefined;
   /** The code page of old tags whose folder doesn't reveal one. Default: that of the last start. */
-  readonly tagEncoding?: CodePage | 'auto' | undefined;
+  readonly tagEncoding?: string | undefined;
   /** The programs that run the roles' services. Only tests set it. */
   readonly programs?: Programs | undefined;
   /** The time before the songs of a machine that went offline are copied elsewhere. Only tests set it. */

@@ -3,7 +3,6 @@
 import { basename, dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
-import type { CodePage } from '../../lib/text/code-pages.ts';
 import { stat } from '../gate/fs.ts';
 import { gateOf } from '../gate/gates.ts';
 import { isPresent } from '../gate/presence.ts';
@@ -29,7 +28,7 @@ export interface BatchReaderOptions {
   readonly pool: Pick<ScanPool, 'run' | 'close'>;
   readonly known: KnownFiles;
   readonly roots: () => readonly string[];
-  readonly tagEncoding: CodePage | undefined;
+  readonly tagEncoding: string | undefined;
   /** Called with the folder of a file that is still being written. */
   readonly onUnsettled: (folder: string) => void;
 }

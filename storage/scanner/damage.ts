@@ -62,14 +62,14 @@ function asDamaged(good: Original, found: KnownFile): KnownFile {
   const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs } = found;
   const stamps = { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, readAs };
 
-  const { description, cue, audioHash, blankFrame, guestStamp, refusedPictures } = good;
+  const { description, cue, audioHash, blankFrame, guestStamp, remarks } = good;
   const audio = {
     description,
     ...(cue && { cue }),
     ...(audioHash && { audioHash }),
     ...(blankFrame && { blankFrame }),
   };
-  const pictures = { ...(guestStamp !== undefined && { guestStamp }), ...(refusedPictures && { refusedPictures }) };
+  const pictures = { ...(guestStamp !== undefined && { guestStamp }), ...(remarks && { remarks }) };
   const sidecars = { ...good.sidecars, ...found.sidecars };
   return { path, ...stamps, ...audio, ...pictures, sidecars, problem: null, isDamaged: true };
 }

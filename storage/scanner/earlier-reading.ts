@@ -1,7 +1,7 @@
 // Collects the text that earlier scans stored, so that old tags and cue sheets are decoded the same way again.
-import { codePageNamed } from '../../lib/text/code-pages.ts';
-import type { EarlierReading } from '../../lib/text/decode.ts';
+import { pagesNamedIn } from '../../lib/text/code-pages.ts';
 import type { KnownFile } from './known-file.ts';
+import type { EarlierReading } from './tags/tag-decoder.ts';
 
 export type StoredFile = Pick<KnownFile, 'description' | 'cue' | 'readAs'>;
 
@@ -10,7 +10,14 @@ function stringsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
 }
 
-const tagEncodingOf = ({ readAs }: StoredFile): string => readAs.split(' ')[1] ?? '';
+/** Before this version of the tag reader, which release 0.11 has, a named page often lost to the detector's guess. */
+const OBEYING_VERSION = 11;
+
+/** An option that wasn't obeyed differs from any that is set now, so the names that it failed to cure are read anew. */
+function tagEncodingOf({ readAs }: StoredFile): string {
+  const [version, pages = ''] = readAs.split(' ');
+  return Number(version) < OBEYING_VERSION && !['', 'utf-8'].includes(pages) ? readAs : pagesNamedIn(pages).join();
+}
 
 /**
  * @param files if they were read with different values of `--tag-encoding`, that of the first counts
@@ -27,5 +34,5 @@ export function earlierReadingOf(files: readonly (StoredFile | undefined)[]): Ea
     .flatMap((song) => stringsIn([song?.tags, song?.details]))
     .filter((text) => /[^\0-\x7f]/.test(text));
   if (texts.length === 0) return undefined;
-  return { text: [...new Set(texts)].join('\n').normalize(), named: codePageNamed(named ?? '') };
+  return { text: [...new Set(texts)].join('\n').normalize(), tagEncoding: named ?? '' };
 }

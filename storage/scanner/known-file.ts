@@ -32,8 +32,8 @@ export interface KnownFile {
   /** The state of the guest artists' pictures (`GuestFiles.stamp`) when the file was read. Missing if there were
    *  none. */
   readonly guestStamp?: number;
-  /** The pictures that were passed over, with paths relative to the file's folder. */
-  readonly refusedPictures?: readonly Problem[];
+  /** Pictures that were passed over, and text that may be garbled. Paths are relative to the file's folder. */
+  readonly remarks?: readonly Problem[];
   /** Missing in records of release 0.6 and earlier, until their tags have been read again. */
   readonly sidecars?: SidecarPaths;
   readonly cue?: CueTracks;

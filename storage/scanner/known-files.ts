@@ -99,7 +99,7 @@ export class KnownFiles {
   readonly problems = new Map<string, string>();
   /** Problems with cue sheets, by the path of the audio file whose scan found them. */
   readonly #cueProblems = new Map<string, readonly Problem[]>();
-  readonly #refusedPictures = new Map<string, readonly Problem[]>();
+  readonly #remarks = new Map<string, readonly Problem[]>();
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, StoredFile>({ max: LOST_FILES_REMEMBERED_MAX });
@@ -129,12 +129,16 @@ export class KnownFiles {
     return [...byPath.values()];
   }
 
-  /** One problem for each picture, however many songs passed it over. */
-  get refusedPictures(): Problem[] {
-    const reasons = new Map<string, string>();
-    for (const [song, refused] of this.#refusedPictures)
-      for (const { path, reason } of refused) reasons.set(join(dirname(song), path), reason);
-    return [...reasons].map(([path, reason]) => ({ path, reason }));
+  /** Each remark once, however many songs of an album have it. */
+  get remarks(): Problem[] {
+    const distinct = new Map<string, Problem>();
+    for (const [song, remarks] of this.#remarks) {
+      for (const { path: beside, reason } of remarks) {
+        const path = join(dirname(song), beside);
+        distinct.set(`${path}\0${reason}`, { path, reason, isRemark: true });
+      }
+    }
+    return [...distinct.values()];
   }
 
   /** Loads the files from the store. @param isOver stops the loading early */
@@ -425,7 +429,7 @@ export class KnownFiles {
     this.index.delete(path);
     this.problems.delete(path);
     this.#cueProblems.delete(path);
-    this.#refusedPictures.delete(path);
+    this.#remarks.delete(path);
   }
 
   #putInIndex(file: FileOutline): void {
@@ -450,8 +454,8 @@ export class KnownFiles {
       sidecarPaths: Object.values(file.sidecars ?? {}).join('\0'),
     });
 
-    if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);
-    else this.#refusedPictures.delete(path);
+    if (file.remarks) this.#remarks.set(path, file.remarks);
+    else this.#remarks.delete(path);
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
     else this.#cueProblems.delete(path);
     if (problem === null) this.problems.delete(path);

@@ -2,7 +2,7 @@
 // however large it is.
 import { isUtf8 } from 'node:buffer';
 import { PeerError } from '../../lib/errors.ts';
-import { type Decode, type DecodeHints, decoderFor } from '../../lib/text/decode.ts';
+import { type Decode, rawOf } from '../../lib/text/decode.ts';
 import type { ByteSource } from './byte-source.ts';
 import { formatOf } from './formats/formats.ts';
 import { oggStreamAt } from './formats/layout-ogg.ts';
@@ -14,6 +14,8 @@ import type { OpenFile } from './known-hashes.ts';
 import type { FolderFacts } from './tags/folder-facts.ts';
 import { type Id3v2, readId3v2 } from './tags/id3v2.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
+import { infoTagsOf } from './tags/riff-info.ts';
+import type { DecodeHints } from './tags/tag-decoder.ts';
 import { saySomething } from './tags/tags.ts';
 
 export interface ParsedAudio {
@@ -27,6 +29,8 @@ export interface ParsedAudio {
   readonly decode: Decode;
   /** Whether any of the texts that have been decoded so far was not UTF-8. */
   readonly hasLegacyText: () => boolean;
+  /** Whether the code page of its names is a doubtful guess. */
+  readonly isUnsure: () => boolean;
 }
 
 /** @throws PeerError NOT_AUDIO, BAD_FILE */
@@ -38,6 +42,12 @@ export function supportedLayout(path: string, source: ByteSource): Layout {
   return layout;
 }
 
+/** The parser reads a WAV file's INFO tags as UTF-8 where they are. Only those that it left as bytes need a page. */
+function infoDecoder(source: ByteSource, decode: Decode): Decode {
+  const written = infoTagsOf(source).map(({ text }) => rawOf(text));
+  return (bytes) => (written.some((text) => text.startsWith(rawOf(bytes))) ? decode(bytes) : rawOf(bytes));
+}
+
 export async function parseAudio(
   source: ByteSource,
   layout: Layout,
@@ -46,22 +56,17 @@ export async function parseAudio(
   const front = leadingTags(source);
   const file = { source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, front.end) : undefined };
 
-  let hasLegacyText = false;
-  const watched =
-    (decode: Decode): Decode =>
-    (bytes) => {
-      hasLegacyText ||= !isUtf8(bytes);
-      return decode(bytes);
-    };
-
   const id3v2 = readId3v2(source);
-  const inAlbum = watched(folder.decoderFor({ source, id3v2 }, hints));
-  const parsed = await parseTags(file, { start: front.end, id3v2, decode: inAlbum });
+  const { decode: decodeInAlbum, isUnsure } = folder.decoderFor({ source, id3v2 }, hints);
+  let hasLegacyText = false;
+  const decodeLegacy: Decode = (bytes) => {
+    hasLegacyText ||= !isUtf8(bytes);
+    return decodeInAlbum(bytes);
+  };
+  const parsed = await parseTags(file, { start: front.end, id3v2, decode: decodeLegacy });
 
-  // Only the parser finds the INFO tags of a WAV file, which it reads as Latin-1.
-  const info = parsed.native['exif']?.map(({ value }) => Buffer.from(String(value), 'latin1'));
-  const decode = info ? watched(decoderFor(info, hints)) : inAlbum;
-  return { file, front, id3v2, parsed, folder, decode, hasLegacyText: () => hasLegacyText };
+  const decode = parsed.native['exif'] ? infoDecoder(source, decodeLegacy) : decodeLegacy;
+  return { file, front, id3v2, parsed, folder, decode, hasLegacyText: () => hasLegacyText, isUnsure };
 }
 
 /** A video track makes a file a film, except in the MP4 brands M4A and M4B, where it holds chapter pictures. */

@@ -2,11 +2,9 @@
 import { closeSync, constants, fstatSync, openSync, type Stats } from 'node:fs';
 import { basename, dirname, relative } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { REFUSED_PICTURES_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
+import { FILE_REMARKS_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import type { CodePage } from '../../lib/text/code-pages.ts';
-import type { EarlierReading } from '../../lib/text/decode.ts';
 import { type ByteSource, FileSource } from './byte-source.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
@@ -28,9 +26,10 @@ import { blankFrameAt } from './formats/mpeg-frames.ts';
 import { codecAndSuffixOf, parseAudio, type ParsedAudio, refuseUnlessSong, supportedLayout } from './parsed-audio.ts';
 import { silenceOf } from './tags/silence.ts';
 import { withStoredTags } from './tags/stored-tags.ts';
+import { type EarlierReading, unsureRemark } from './tags/tag-decoder.ts';
 import { tagsOf, TagTexts } from './tags/tags.ts';
 
-export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures' | 'sidecars'> {
+export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'remarks' | 'sidecars'> {
   readonly description: FileDescription;
   /** Null where it is that of the description that was known. */
   readonly manifest: Uint8Array | null;
@@ -65,8 +64,8 @@ export interface ScanOptions {
   /** The name of the music folder itself. */
   readonly rootName?: string | undefined;
   readonly surroundings?: FolderFactsCache;
-  /** Of tags that do not say theirs, where it cannot be told. */
-  readonly tagEncoding?: CodePage | undefined;
+  /** The code pages that the user has named for old tags and cue sheets, separated by commas. */
+  readonly tagEncoding?: string | undefined;
   /** Text that is already stored. It decides the code page of old tags and cue sheets. */
   readonly earlier?: EarlierReading | undefined;
   /** How the file was described when size and time were as they are now. Its sound is not read again unless it has changed. */
@@ -109,6 +108,8 @@ interface FoundCue {
   readonly sheetPath: string | undefined;
   readonly hasUnreadSheets: boolean;
   readonly hasLegacySheets: boolean;
+  /** That sheet, if its code page is a doubtful guess. */
+  readonly unsureSheet: string | undefined;
 }
 
 /** Splits a file into tracks by a cue sheet beside it or inside it, or names an untagged track after its sheet. */
@@ -137,6 +138,7 @@ async function findCue({ path, audio, description }: DescribedFile, options: Sca
     sheetPath: sheetBytes && sheet.path,
     hasUnreadSheets: !sheets.isComplete,
     hasLegacySheets: sheets.hasLegacyText === true,
+    unsureSheet: sheet?.isUnsure ? sheet.path : undefined,
   };
 }
 
@@ -182,7 +184,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const source = new FileSource(descriptor, stats.size);
   const layout = supportedLayout(path, source);
   const folder = await surroundings.of(path);
-  const audio = await parseAudio(source, layout, { folder, named: tagEncoding, earlier: options.earlier });
+  const audio = await parseAudio(source, layout, { folder, tagEncoding, earlier: options.earlier });
   refuseUnlessSong(audio);
 
   const hashes = hashesOf({ descriptor, ...audio.file }, stats, options);
@@ -195,7 +197,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const description = audio.parsed.isPartial ? withStoredTags(read, options.known) : read;
 
   const described = { path, name, audio, description };
-  const { song, cue, sheetPath, hasUnreadSheets, hasLegacySheets } = await findCue(described, options);
+  const { song, cue, sheetPath, hasUnreadSheets, hasLegacySheets, unsureSheet } = await findCue(described, options);
   const portraits = await findPortraits({ ...described, description: song }, cue, options, refused);
 
   const sidecars = sidecarsOf(path, {
@@ -204,9 +206,13 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
     lyrics: lyricsFile === '' ? undefined : folder.lyricsPathOf(path),
     sheet: sheetPath,
   });
-  const refusedPictures = refused
-    .slice(0, REFUSED_PICTURES_MAX)
-    .map((picture) => ({ ...picture, path: relative(dirname(path), picture.path) }));
+  const unsure = [
+    ...(audio.isUnsure() ? [unsureRemark(dirname(path), song)] : []),
+    ...(unsureSheet ? [unsureRemark(unsureSheet, cue?.tracks[0] ?? song)] : []),
+  ];
+  const remarks = [...unsure, ...refused]
+    .slice(0, FILE_REMARKS_MAX)
+    .map((remark) => ({ ...remark, path: relative(dirname(path), remark.path) }));
 
   return {
     manifest: hashes.manifest ?? null,
@@ -219,7 +225,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
     sidecars,
     ...(cue && { cue: { ...cue, tracks: cue.tracks.map(portraits.addTo) } }),
     ...(guestFiles && { guestStamp: guestFiles.stamp }),
-    ...(refused.length > 0 && { refusedPictures }),
+    ...(remarks.length > 0 && { remarks }),
     ...(hasUnreadSheets && { hasUnreadSheets }),
     ...((hasLegacySheets || audio.hasLegacyText()) && { hasLegacyText: true }),
   };

@@ -25,7 +25,7 @@ const check = checker('BAD_FILE');
 const ROW_BYTES_MAX = VALUE_BYTES_MAX + 8_192;
 const CUE_ROW_BYTES_MAX = (CUE_TRACKS_MAX + CUE_SHEETS_PER_FOLDER_MAX) * ROW_BYTES_MAX;
 
-type PictureNotes = Pick<KnownFile, 'guestStamp' | 'refusedPictures'>;
+type Notes = Pick<KnownFile, 'guestStamp' | 'remarks'>;
 
 // UTF-16 preserves the lone surrogates that stand for the bytes of a name that is not UTF-8.
 export const encodePath = (path: string): Buffer => Buffer.from(path, 'utf16le');
@@ -48,15 +48,13 @@ function decodeSidecars(paths: readonly unknown[]): SidecarPaths {
   return sidecars;
 }
 
-/** A song has no problem, so its row keeps the notes on its pictures in that field. */
-const encodePictureNotes = ({ guestStamp, refusedPictures = [] }: PictureNotes): unknown =>
-  guestStamp === undefined && refusedPictures.length === 0
-    ? null
-    : [guestStamp ?? null, ...refusedPictures.map(encodeProblem)];
+/** A song has no problem, so its row keeps its guest stamp and remarks in that field. */
+const encodeNotes = ({ guestStamp, remarks = [] }: Notes): unknown =>
+  guestStamp === undefined && remarks.length === 0 ? null : [guestStamp ?? null, ...remarks.map(encodeProblem)];
 
-const decodePictureNotes = ([guestStamp, ...refused]: readonly unknown[]): PictureNotes => ({
+const decodeNotes = ([guestStamp, ...refused]: readonly unknown[]): Notes => ({
   ...(typeof guestStamp === 'number' && { guestStamp }),
-  ...(refused.length > 0 && { refusedPictures: refused.map(decodeProblem) }),
+  ...(refused.length > 0 && { remarks: refused.map(decodeProblem) }),
 });
 
 export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, ...file }: KnownFile): Buffer =>
@@ -64,7 +62,7 @@ export const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, descri
     sizeBytes,
     mtimeMs,
     inode,
-    problem ?? encodePictureNotes(file),
+    problem ?? encodeNotes(file),
     description && [
       idToBytes(description.song),
       idToBytes(description.file),
@@ -125,7 +123,7 @@ function decodeRow<Details>(readDetails: (value: unknown) => Details, path: stri
     disk: String(disk),
     problem: description ? null : String(problem),
     description,
-    ...(Array.isArray(problem) && decodePictureNotes(problem)),
+    ...(Array.isArray(problem) && decodeNotes(problem)),
     ...(typeof sheetStamp === 'number' && { sheetStamp }),
     ...(typeof companionStamp === 'number' && { companionStamp }),
     ...(isDamaged === true && { isDamaged }),

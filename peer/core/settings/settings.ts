@@ -12,7 +12,7 @@ import {
   parseNetworkName,
   storeOf,
 } from '../../../lib/crypto/network-key.ts';
-import { type CodePage, codePageNamed } from '../../../lib/text/code-pages.ts';
+import { pagesNamedIn } from '../../../lib/text/code-pages.ts';
 import { isUnicode, readUnicode } from '../../../lib/text/unicode.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { isDiskFull } from '../../../storage/disks/room.ts';
@@ -194,13 +194,14 @@ export class Settings {
     return this.#save(newLoginSalt());
   }
 
-  get tagEncoding(): CodePage | undefined {
-    return codePageNamed(this.#stored.tagEncoding ?? '');
+  /** The code pages of old tags, separated by commas. */
+  get tagEncoding(): string | undefined {
+    return pagesNamedIn(this.#stored.tagEncoding ?? '').join() || undefined;
   }
 
-  /** @param page undefined: they are read as what they look like */
-  saveTagEncoding(page: CodePage | undefined): Promise<void> {
-    return this.#save({ tagEncoding: page });
+  /** @param pages undefined: they are read as what they look like */
+  saveTagEncoding(pages: string | undefined): Promise<void> {
+    return this.#save({ tagEncoding: pages });
   }
 
   /** What has not come along yet, because the program was killed or the disk failed. */

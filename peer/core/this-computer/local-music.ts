@@ -9,7 +9,6 @@ import type { Log } from '../../../lib/log.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { eachStep } from '../../../lib/async/shutdown.ts';
-import type { CodePage } from '../../../lib/text/code-pages.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import { type Database, diskStateOf } from '../../../storage/database.ts';
@@ -57,7 +56,7 @@ export interface OwnMusicOptions {
   readonly diskOf: DiskOf;
   readonly listDrives: ListDrives;
   /** The code page of old tags whose folder doesn't reveal one. */
-  readonly tagEncoding: CodePage | undefined;
+  readonly tagEncoding: string | undefined;
   /** Whether online-only files are read, which downloads them. */
   readonly cloudFiles: boolean;
   /** The time before the songs of a machine that went offline are copied elsewhere. Tests shorten it. */

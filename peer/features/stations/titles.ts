@@ -1,6 +1,7 @@
 // Reads the current title from a station's stream, and writes it into the stream for players that display it.
 import { STATION_TITLE_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { readText } from '../../../lib/text/decode.ts';
+import { TAG_PAGES } from '../../../lib/text/code-pages.ts';
+import { decoderFor } from '../../../lib/text/decode.ts';
 
 type Bytes = AsyncIterable<Buffer>;
 export type OnTitle = (title: string) => void;
@@ -17,7 +18,8 @@ const COMMENTS_MARKERS = ['\x03vorbis', 'OpusTags', '\x7fFLAC\x01'];
 /** Stations don't name their encoding. The returned function takes a title with one character for each byte. */
 function decodingTitles(onTitle: OnTitle): OnTitle {
   return (raw) => {
-    const text = readText(Buffer.from(raw, 'latin1')).slice(0, STATION_TITLE_CHARACTERS_MAX);
+    const bytes = Buffer.from(raw, 'latin1');
+    const text = decoderFor([bytes], TAG_PAGES).decode(bytes).slice(0, STATION_TITLE_CHARACTERS_MAX);
     onTitle(text.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\s]+/gu, ' ').trim());
   };
 }

@@ -1,5 +1,4 @@
 // What the parts of uploading share.
-import type { CodePage } from '../../../lib/text/code-pages.ts';
 import type { FeatureContext } from '../../core/feature-context.ts';
 
 export interface UploadContext extends Pick<FeatureContext, 'clock' | 'core' | 'data' | 'music' | 'tasks'> {
@@ -7,6 +6,6 @@ export interface UploadContext extends Pick<FeatureContext, 'clock' | 'core' | '
   readonly areOneHouse: (one: string, other: string) => boolean;
   /** Full paths. */
   readonly musicFolders: () => readonly string[];
-  readonly tagEncoding: CodePage | undefined;
+  readonly tagEncoding: string | undefined;
   readonly onError: (error: unknown) => void;
 }

@@ -5,7 +5,6 @@ import { PICTURE_BYTES_MAX } from '../../../lib/limits.ts';
 import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
-import type { CodePage } from '../../../lib/text/code-pages.ts';
 import { fromShelf } from '../../../storage/library/spoken/shelves.ts';
 import { readSheet } from '../../../storage/scanner/cue/folder-sheets.ts';
 import { FolderAudio } from '../../../storage/scanner/cue/sheet-audio.ts';
@@ -41,7 +40,7 @@ export function scannedPathOf({ path }: StagedFile): string {
   return [...fromShelf(outside.split('/')).slice(0, 1), inside].join('/');
 }
 
-async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePage | undefined): Promise<Examined> {
+async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: string | undefined): Promise<Examined> {
   const { staged } = file;
   if (/\.cue$/i.test(staged)) return { ...file, kind: 'cue' };
   if (DOCUMENT.test(staged)) return { ...file, kind: 'other' };
@@ -63,7 +62,7 @@ async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePag
 async function songsOfSheet(
   sheet: Examined,
   all: readonly Examined[],
-  tagEncoding: CodePage | undefined,
+  tagEncoding: string | undefined,
 ): Promise<Song[]> {
   const parsed = await readSheet(sheet.staged, tagEncoding).catch(() => undefined);
   if (parsed === undefined) return [];
@@ -78,7 +77,7 @@ async function songsOfSheet(
 
 export async function examine(
   files: readonly StagedFile[],
-  tagEncoding: CodePage | undefined,
+  tagEncoding: string | undefined,
   signal: AbortSignal,
 ): Promise<Examined[]> {
   const pool = new ScanPool({ workersMax: 1 });

@@ -6,7 +6,6 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { isSame } from '../../../lib/music/fold.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import type { CodePage } from '../../../lib/text/code-pages.ts';
 import { putInPlace, syncFile, syncFolder } from '../../../storage/files/durable.ts';
 import { hashOfFile } from '../../../storage/files/read-hashes.ts';
 import { lstat, mkdir, rm, rmdir } from '../../../storage/gate/fs.ts';
@@ -26,7 +25,7 @@ const SAME_LENGTH_MS = 3_000;
 export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
   readonly root: string;
   readonly staging: string;
-  readonly tagEncoding: CodePage | undefined;
+  readonly tagEncoding: string | undefined;
   readonly catalog: Catalog;
   readonly isOnline: (peer: PeerId) => boolean;
   readonly verify: (file: RemoteFile) => Promise<boolean>;

@@ -3,7 +3,6 @@ import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { plainName } from '../../../lib/music/names.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import { decoderFor } from '../../../lib/text/decode.ts';
 import { leadArtist } from '../../library/names.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';
@@ -13,6 +12,7 @@ import { withSource } from '../loaded-source.ts';
 import { readId3v2 } from '../tags/id3v2.ts';
 import { latin1TextsOf } from '../tags/latin1-texts.ts';
 import { parseTags } from '../tags/parse-tags.ts';
+import { tagDecoderFor } from '../tags/tag-decoder.ts';
 import { wordsOf } from './picture-names.ts';
 
 /** Album and artist are as `wordsOf` returns them. All are empty where there is no tag. */
@@ -32,7 +32,7 @@ async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
   const start = leadingTags(source).end;
   const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
   const id3v2 = readId3v2(source);
-  const options = { start, id3v2, decode: decoderFor(latin1TextsOf(source, id3v2).texts) };
+  const options = { start, id3v2, decode: tagDecoderFor(latin1TextsOf(source, id3v2).texts).decode };
   const { common } = await parseTags({ source, layout, stream }, options);
 
   const artist = common.albumArtist ?? common.artist ?? '';

@@ -3,16 +3,16 @@ import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
 import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import type { CodePage } from '../../../lib/text/code-pages.ts';
-import { type DecodeHints, type EarlierReading, readText } from '../../../lib/text/decode.ts';
 import { isUnicode } from '../../../lib/text/unicode.ts';
 import { readdir, readFile, stat } from '../../gate/fs.ts';
 import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { cleanText } from '../tags/clean-text.ts';
+import type { DecodeHints } from '../tags/tag-decoder.ts';
 import { type CueFile, type CueSheet, dividesFiles, parseCueSheet } from './sheet.ts';
 import { FolderAudio, withoutFolders } from './sheet-audio.ts';
 import { isSheetName, NO_SHEETS } from './sheet-stamp.ts';
+import { sheetTextOf } from './sheet-text.ts';
 
 /** The part of a sheet that refers to one audio file. */
 export interface SheetMatch {
@@ -22,6 +22,8 @@ export interface SheetMatch {
   readonly file: CueFile;
   /** See `SheetAudio.isPresumed`. */
   readonly isPresumed?: boolean;
+  /** Whether the sheet's code page is a doubtful guess. */
+  readonly isUnsure?: boolean;
 }
 
 export interface FolderSheets {
@@ -56,9 +58,9 @@ async function sheetBytesOf(path: string): Promise<Buffer | undefined> {
   return readFile(pathOnDisk(path));
 }
 
-export async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
+export async function readSheet(path: string, tagEncoding: string | undefined): Promise<CueSheet | undefined> {
   const bytes = await sheetBytesOf(path);
-  return bytes && parseCueSheet(readText(bytes, { named: tagEncoding }));
+  return bytes && parseCueSheet(sheetTextOf(bytes, { tagEncoding }).text);
 }
 
 async function readFolder(folder: string, hints: DecodeHints): Promise<FolderSheets> {
@@ -70,13 +72,17 @@ async function readFolder(folder: string, hints: DecodeHints): Promise<FolderShe
 
   const matches = new Map<string, SheetMatch[]>();
   const problems: Problem[] = [];
+  const unsure = new Set<string>();
   let isComplete = true;
   let hasLegacyText = false;
 
   const read = async (path: string): Promise<CueSheet | undefined> => {
     const bytes = await sheetBytesOf(path);
-    hasLegacyText ||= bytes !== undefined && !isUnicode(bytes);
-    return bytes && parseCueSheet(readText(bytes, hints));
+    if (bytes === undefined) return undefined;
+    hasLegacyText ||= !isUnicode(bytes);
+    const { text, isUnsure } = sheetTextOf(bytes, hints);
+    if (isUnsure) unsure.add(path);
+    return parseCueSheet(text);
   };
 
   const match = (path: string, sheet: CueSheet): void => {
@@ -85,7 +91,7 @@ async function readFolder(folder: string, hints: DecodeHints): Promise<FolderShe
     for (const { file, names: audioNames, isPresumed } of found) {
       for (const name of audioNames) {
         const others = matches.get(name) ?? [];
-        const own = { path, sheet, file, isPresumed };
+        const own = { path, sheet, file, isPresumed, isUnsure: unsure.has(path) };
         matches.set(name, namesakes?.includes(name) ? [own, ...others] : [...others, own]);
       }
     }
@@ -111,11 +117,9 @@ async function readFolder(folder: string, hints: DecodeHints): Promise<FolderShe
   return { matches, problems, isComplete, hasLegacyText };
 }
 
-interface SheetOptions {
+interface SheetOptions extends DecodeHints {
   /** The result of `stampSheets`. Without it, the folder is always read. */
   readonly sheetStamp?: number | undefined;
-  readonly tagEncoding?: CodePage | undefined;
-  readonly earlier?: EarlierReading | undefined;
 }
 
 /** Caches the sheets of the last folder, because the files of a folder are scanned one after another. */
@@ -129,7 +133,7 @@ export class SheetReader {
     const isCached = last?.folder === folder && last.options.sheetStamp === sheetStamp;
     if (isCached && (!last.sheets.hasLegacyText || last.options.earlier?.text === earlier?.text)) return last.sheets;
 
-    const sheets = await readFolder(folder, { named: tagEncoding, earlier });
+    const sheets = await readFolder(folder, { tagEncoding, earlier });
     const isKept = sheetStamp !== undefined && sheets.isComplete;
     this.#last = isKept ? { folder, options: { sheetStamp, earlier }, sheets } : undefined;
     return sheets;

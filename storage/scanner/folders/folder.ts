@@ -89,6 +89,8 @@ export interface Problem {
   readonly path: string;
   /** Continues a sentence that begins with the path: 'is empty'. */
   readonly reason: string;
+  /** Set if it keeps no song from being shared. */
+  readonly isRemark?: boolean;
 }
 
 export interface Listing {

@@ -6,7 +6,7 @@ import { dirname, extname, join } from 'node:path';
 import { lyricsId, artistPictureId } from '../../../lib/music/sidecars.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import { type Decode, type DecodeHints, decoderFor } from '../../../lib/text/decode.ts';
+import type { Decoder } from '../../../lib/text/decode.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
 import { ArtistPictures } from '../covers/artist-pictures.ts';
 import { PictureFiles } from '../covers/choice.ts';
@@ -17,6 +17,7 @@ import { isAudioExtension } from '../formats/formats.ts';
 import { type FolderNames, folderNamesOf } from './guess-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
 import { type Latin1Texts, latin1TextsOf, withoutCutUtf8 } from './latin1-texts.ts';
+import { type DecodeHints, tagDecoderFor } from './tag-decoder.ts';
 
 /** A file that is being scanned, and the ID3v2 tag at its start. */
 export interface TaggedFile {
@@ -34,7 +35,7 @@ export class FolderFacts {
   #songs: readonly Latin1Texts[] | undefined;
   #songNames: FolderNames | undefined;
   /** By album. */
-  readonly #decoders = new Map<string, Decode>();
+  readonly #decoders = new Map<string, Decoder>();
 
   constructor(folder: string, names: readonly string[], artistFiles = new PictureFiles(artistPictureId)) {
     this.#folder = folder;
@@ -64,21 +65,24 @@ export class FolderFacts {
   }
 
   /** @returns a decoder for those of the file's tags that don't declare their encoding */
-  decoderFor({ source, id3v2 }: TaggedFile, hints: DecodeHints): Decode {
+  decoderFor({ source, id3v2 }: TaggedFile, hints: DecodeHints): Decoder {
     let song: Latin1Texts | undefined;
-    let decode: Decode | undefined;
-    return (bytes) => {
-      const text = withoutCutUtf8(bytes);
-      song ??= latin1TextsOf(source, id3v2);
-      // If all names are ASCII, a © in a comment must not decide the code page of the others.
-      if (song.texts.length === 0) return decoderFor([text], hints)(text);
-      return (decode ??= this.#albumDecoder(song, hints))(text);
+    let album: Decoder | undefined;
+    return {
+      decode: (bytes) => {
+        const text = withoutCutUtf8(bytes);
+        song ??= latin1TextsOf(source, id3v2);
+        // If no name needs a code page, a © in a comment must not decide that of the other songs.
+        if (song.texts.every((name) => isUtf8(name))) return tagDecoderFor([text, ...song.texts], hints).decode(text);
+        return (album ??= this.#albumDecoder(song, hints)).decode(text);
+      },
+      isUnsure: () => album?.isUnsure() ?? false,
     };
   }
 
   /** An album is tagged by one program on one computer, so its songs together give more evidence than one title. */
-  #albumDecoder(song: Latin1Texts, hints: DecodeHints): Decode {
-    if (song.album === '' || song.texts.every((text) => isUtf8(text))) return decoderFor(song.texts, hints);
+  #albumDecoder(song: Latin1Texts, hints: DecodeHints): Decoder {
+    if (song.album === '') return tagDecoderFor(song.texts, hints);
 
     // What was stored earlier differs from song to song, so such a decoder isn't shared.
     const shared = hints.earlier === undefined ? this.#decoders : undefined;
@@ -86,10 +90,10 @@ export class FolderFacts {
     if (known !== undefined) return known;
 
     this.#songs ??= this.#latin1Texts();
-    const others = this.#songs.filter(({ album }) => album === song.album).flatMap(({ texts }) => texts);
-    const decode = decoderFor([...song.texts, ...others], hints);
-    shared?.set(song.album, decode);
-    return decode;
+    const inAlbum = this.#songs.filter(({ album }) => album === song.album).flatMap(({ texts }) => texts);
+    const decoder = tagDecoderFor([...inAlbum, ...song.texts], hints);
+    shared?.set(song.album, decoder);
+    return decoder;
   }
 
   #latin1Texts(): Latin1Texts[] {

@@ -44,7 +44,7 @@ class FrameText {
 
   /** One code page holds for all texts of a frame. */
   decoderFor(texts: readonly Uint8Array[]): Decode {
-    if (!this.#isUtf16) return decoderFor(texts);
+    if (!this.#isUtf16) return decoderFor(texts).decode;
     return (text) => {
       const isBigEndian = text[0] === 0xfe && text[1] === 0xff ? true : this.#encoding === 2;
       return new TextDecoder(isBigEndian ? 'utf-16be' : 'utf-16le').decode(text);

@@ -11,6 +11,8 @@ export interface Id3v2 {
   readonly bytes: number;
   /** Texts that claim to be Latin-1 and have bytes above 0x7f: each value of the titles, names, genres and TXXX. */
   readonly latin1: readonly Uint8Array[];
+  /** The title, artist and album, if they claim to be Latin-1. Unlike `latin1`, these may be ASCII. */
+  readonly names: readonly Uint8Array[];
   /** The raw bytes of the album name, which are the same for all songs of an album. */
   readonly album: Uint8Array;
   /** Frames with lyrics, some of which are hidden from music-metadata. */
@@ -143,6 +145,7 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
   return {
     bytes: end,
     latin1,
+    names: frames.flatMap(({ id, content }) => (NAMES.has(id) && content()[0] === 0 ? [content().subarray(1)] : [])),
     album:
       frames
         .find(({ id }) => id === 'TALB' || id === 'TAL')

@@ -2,13 +2,17 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import type { ByteSource } from '../byte-source.ts';
 import type { Id3v2 } from './id3v2.ts';
+import { infoTagsOf } from './riff-info.ts';
 
 export interface Latin1Texts {
   /** The same for all songs of an album; empty when the tags name none. */
   readonly album: string;
-  /** The texts that contain non-ASCII bytes, from which the code page is detected. */
+  /** The song's names, and any other text that isn't ASCII, from which the code page is detected. */
   readonly texts: readonly Uint8Array[];
 }
+
+/** The title, artist, album and genre of a WAV file. */
+const INFO_NAMES = ['INAM', 'IART', 'IPRD', 'IGNR'];
 
 const ID3V1_BYTES = 128;
 /** The offsets of title, artist and album. */
@@ -45,12 +49,14 @@ function withWholePairs(text: Uint8Array): Uint8Array {
 /** @param front the ID3v2 tag of the same file, if it has one */
 export function latin1TextsOf(source: ByteSource, front: Id3v2 | undefined): Latin1Texts {
   const end = id3v1Texts(source);
-  // ID3v1 only stores the first 30 bytes of a name.
-  const album = Buffer.from(front?.album ?? end[2] ?? []).toString('latin1', 0, ID3V1_TEXT_BYTES);
+  const info = infoTagsOf(source).filter(({ id }) => INFO_NAMES.includes(id));
+  const album = front?.album ?? end[2] ?? info.find(({ id }) => id === 'IPRD')?.text ?? [];
+  const asciiNames = front?.names.filter((name) => isAscii(name)) ?? [];
   return {
-    album: album.trim(),
-    texts: [...(front?.latin1 ?? []), ...end]
-      .map((text) => withWholePairs(withoutCutUtf8(text)))
-      .filter((text) => !isAscii(text)),
+    // ID3v1 only stores the first 30 bytes of a name.
+    album: Buffer.from(album).toString('latin1', 0, ID3V1_TEXT_BYTES).trim(),
+    texts: [...asciiNames, ...(front?.latin1 ?? []), ...end, ...info.map(({ text }) => text)].map((text) =>
+      withWholePairs(withoutCutUtf8(text)),
+    ),
   };
 }

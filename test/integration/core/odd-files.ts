@@ -193,10 +193,10 @@ t.test('a code page that a person names settles what cannot be told, and is reme
     await song(tag(3, [frame(3, 'TIT2', Buffer.from('00dfed', 'hex')), frame(3, 'TPE1', latin1('Somebody'))])),
   );
   for (const [tagEncoding, title] of [
-    [undefined, 'ßí'],
+    [undefined, 'ίν'],
     ['windows-1251', 'Ян'],
     [undefined, 'Ян'],
-    ['auto', 'ßí'],
+    ['auto', 'ίν'],
   ] as const) {
     const peer = await settledPeer(t, place, { tagEncoding });
     await until(

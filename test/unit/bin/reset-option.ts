@@ -10,6 +10,8 @@ t.test('the tag encoding can be reset like any other saved setting', async (t) =
   t.strictSame((await parse({ reset: ['tag-encoding,cache'] })).reset, ['cacheBytes']);
   t.has(await parse({ reset: ['all'] }), { tagEncoding: 'auto' });
   t.equal((await parse({ reset: ['name'] })).tagEncoding, undefined, 'resetting another setting leaves it alone');
+  t.equal((await parse({ tagEncoding: 'CP1251, gb2312,1251' })).tagEncoding, 'windows-1251,gbk');
+  await t.rejects(parse({ tagEncoding: 'gbk,klingon' }), { code: 'BAD_USAGE', message: "'klingon'" });
   t.equal((await parse({ reset: ['all'], tagEncoding: 'gbk' })).tagEncoding, 'gbk');
   await t.rejects(parse({ reset: ['all,colour'] }), { code: 'BAD_USAGE', message: /'colour'.*tag-encoding or all/ });
 });

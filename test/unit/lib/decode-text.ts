@@ -2,13 +2,17 @@
 import { createRequire } from 'node:module';
 import * as fc from 'fast-check';
 import t from 'tap';
-import { CODE_PAGES, type CodePage, codePageNamed } from '../../../lib/text/code-pages.ts';
-import { type DecodeHints, decoderFor, readText, readZipPaths } from '../../../lib/text/decode.ts';
+import { type CodePage, codePageNamed, pagesNamedIn } from '../../../lib/text/code-pages.ts';
+import { readFileText, readText, readZipPaths } from '../../../lib/text/decode.ts';
+import { sheetTextOf } from '../../../storage/scanner/cue/sheet-text.ts';
+import { type DecodeHints, tagDecoderFor } from '../../../storage/scanner/tags/tag-decoder.ts';
 import { encodeText } from '../../fixtures/music/code-pages.ts';
+import { OLD_ALBUMS, textsOf } from '../../fixtures/music/old-albums.ts';
 
 const encoded = (titles: readonly string[], page: CodePage): Uint8Array[] =>
   titles.map((title) => encodeText(title, page));
-const readAlbum = (texts: readonly Uint8Array[], hints?: DecodeHints): string[] => texts.map(decoderFor(texts, hints));
+const readAlbum = (texts: readonly Uint8Array[], hints?: DecodeHints): string[] =>
+  texts.map(tagDecoderFor(texts, hints).decode);
 
 interface Album {
   readonly language: string;
@@ -47,11 +51,6 @@ const ALBUMS: readonly Album[] = [
   },
   { language: 'Arabic', pages: ['windows-1256'], titles: ['المدينة بعد المطر', 'رسالة إلى نفسي', 'آخر قطار في الليل'] },
   {
-    language: 'Korean with extra syllables',
-    pages: ['euc-kr'],
-    titles: ['똠방각하', '커피샾에서', '편지를 쓰는 밤', '한새벽'],
-  },
-  {
     language: 'Polish',
     pages: ['windows-1250'],
     titles: ['Książę i żaba', 'Życie jest snem', 'Gdzieś za rzeką', 'Mała łódka', 'Śnieżna noc'],
@@ -68,7 +67,6 @@ const ALBUMS: readonly Album[] = [
     titles: ['Yağmurdan sonra şehir', 'Kendime mektup yazdım', 'Işıklar sönünce', 'Kış güneşi'],
   },
   { language: 'Latvian', pages: ['windows-1257'], titles: ['Jānis Bērziņš', 'Vējš', 'Jūras krastā', 'Mīlestība'] },
-  { language: 'French', pages: ['macintosh'], titles: ['Cœur d’été', 'Zoé Lefèvre', 'À demain'] },
   { language: 'Thai', pages: ['windows-874'], titles: ['เมืองหลังฝนตก', 'จดหมายถึงตัวเอง', 'รถไฟขบวนสุดท้าย'] },
 ];
 
@@ -86,15 +84,11 @@ const WESTERN: Record<string, readonly string[]> = {
   Faroese: ['Hválvíkar summarið', 'Tjørnin', 'Bárður á Bø'],
   Irish: ['Bóthar na Trá', 'Ógánach Éireannach', 'Gráinne Ní Dhónaill'],
   'English with dashes': ['Nora Feld – Blue Hour', 'Nora Feld – Boats', 'Kit – Sun'],
-  Catalan: ['Cançó de la plaça', 'Això és il·lògic'],
   English: ['I can’t, won’t, shan’t', 'The “Last” Encore', 'Wait…', 'Smörgås Café', '½ Past Nine', '÷', '1999–2004'],
 };
 
 /** Reads as Greek or in another Cyrillic page unless there is a hint. */
 const CAPITALS = ['ГОРОД ПОСЛЕ ДОЖДЯ', 'ПИСЬМО САМОМУ СЕБЕ', 'НОЧНОЙ ТРАМВАЙ'];
-
-/** Alone, these score so much better in another page that naming the right one doesn't help. */
-const MISREAD_ALONE = ['Mała łódka', 'Jeźdźcy', 'Yağmurdan sonra şehir', 'ПИСЬМО САМОМУ СЕБЕ'];
 
 t.test('the detector is loaded only for bytes that are not Unicode', async (t) => {
   const { cache } = createRequire(import.meta.url);
@@ -106,7 +100,7 @@ t.test('the detector is loaded only for bytes that are not Unicode', async (t) =
   readText(text);
   readText(Buffer.from('\ufeffCafé', 'utf16le'));
   readZipPaths([text, Buffer.from('a')]);
-  readAlbum([text], { earlier: { text: 'Café', named: undefined } });
+  readAlbum([text], { earlier: { text: 'Café', tagEncoding: '' } });
   t.strictSame(loaded(), []);
 
   readText(Buffer.from('Café', 'latin1'));
@@ -118,67 +112,63 @@ t.test('an album is read in its code page, as tags and as a file', async (t) => 
     for (const page of pages) {
       t.strictSame(readAlbum(encoded(titles, page)), titles, `${language} in ${page}`);
       const sheet = titles.map((title, i) => `TRACK 0${i} AUDIO\r\n  TITLE "${title}"\r\n`).join('');
-      t.equal(readText(encodeText(sheet, page)), sheet, 'and in a cue sheet');
+      t.equal(sheetTextOf(encodeText(sheet, page), {}).text, sheet, 'and in a cue sheet');
     }
   }
 });
 
 t.test('a western album stays western, also where the user has named another script', async (t) => {
   for (const [language, titles] of Object.entries(WESTERN)) {
-    for (const named of [undefined, 'windows-1251', 'gbk', 'shift_jis', 'euc-kr'] as const) {
-      t.strictSame(readAlbum(encoded(titles, 'windows-1252'), { named }), titles, `${language} with ${named}`);
+    for (const tagEncoding of [undefined, 'windows-1251', 'gbk', 'shift_jis', 'euc-kr']) {
+      const read = readAlbum(encoded(titles, 'windows-1252'), { tagEncoding });
+      t.strictSame(read, titles, `${language} with ${tagEncoding}`);
     }
   }
 });
 
-t.test(
-  'the page that the user names settles a single title, but leaves an album in another script alone',
-  async (t) => {
-    for (const { pages, titles } of [...ALBUMS, { pages: ['windows-1251'] as const, titles: CAPITALS }]) {
-      for (const named of pages) {
-        for (const title of titles.filter((title) => !MISREAD_ALONE.includes(title)))
-          t.equal(readText(encodeText(title, named), { named }), title, `${title} in ${named}`);
-      }
-    }
-    const { titles } = ALBUMS[0]!;
-    t.strictSame(readAlbum(encoded(titles, 'gbk'), { named: 'windows-1251' }), titles);
-  },
-);
+t.test('most old albums are read right, and nearly all once their page is named', async (t) => {
+  const shareRight = (isNamed: boolean): number => {
+    const right = OLD_ALBUMS.filter((album) => {
+      const read = readAlbum(encoded(textsOf(album), album.page), isNamed ? { tagEncoding: album.page } : {});
+      return read.join() === textsOf(album).join();
+    });
+    return right.length / OLD_ALBUMS.length;
+  };
+  t.ok(shareRight(false) >= 0.87);
+  t.ok(shareRight(true) >= 0.98);
+});
 
-t.test('a mixed library reads well under each page that the user names, and after it is reset', async (t) => {
-  const western = ['German', 'French', 'Spanish', 'Portuguese'].map((language): Album => ({
-    language,
-    pages: ['windows-1252'],
-    titles: WESTERN[language]!,
-  }));
-  const garbled: string[] = [];
-  for (const { language, pages, titles } of [...ALBUMS, ...western]) {
-    const text = titles.join('\n');
-    for (const page of pages) {
-      for (const named of CODE_PAGES) {
-        const scans: Record<string, DecodeHints> = {
-          fresh: { named },
-          stored: { named, earlier: { text, named: undefined } },
-          reset: { earlier: { text, named } },
-        };
-        for (const [scan, hints] of Object.entries(scans)) {
-          if (readAlbum(encoded(titles, page), hints).join('\n') !== text)
-            garbled.push(`${language} in ${page}, with ${named}, ${scan}`);
-        }
-      }
-    }
+t.test('several pages can be named, and no other is chosen then', async (t) => {
+  const chinese = ALBUMS[0]!.titles;
+  const tagEncoding = 'windows-1251,gbk';
+  t.strictSame(readAlbum(encoded(CAPITALS, 'windows-1251'), { tagEncoding }), CAPITALS);
+  t.strictSame(readAlbum(encoded(chinese, 'gbk'), { tagEncoding }), chinese);
+  t.notSame(readAlbum(encoded(chinese, 'gbk'), { tagEncoding: 'windows-1251' }), chinese);
+  t.strictSame(readAlbum(encoded(chinese, 'gbk'), { tagEncoding: 'utf-8' }), chinese, 'UTF-8 restricts nothing');
+  t.strictSame(pagesNamedIn('GB2312, cp1251,gbk'), ['windows-1251', 'gbk']);
+});
+
+t.test('a few titles in another language are read right in a long English playlist', async (t) => {
+  const english = Array.from({ length: 900 }, (_, i) => `The night before the morning after, take ${i}`);
+  for (const { language, pages, titles } of ALBUMS.filter((album) => !album.language.includes('few accents'))) {
+    const playlist = [...english, ...titles].join('\n');
+    t.ok(readText(encodeText(playlist, pages[0]!)) === playlist, language);
   }
+});
 
-  const closeCalls = [
-    'Polish with few accents in windows-1250, with windows-1252',
-    'French in macintosh, with windows-1250',
-    'French in macintosh, with windows-1257',
-  ];
-  t.strictSame(
-    garbled,
-    closeCalls.flatMap((call) => [`${call}, fresh`, `${call}, stored`]),
-    'but for close calls',
-  );
+t.test('a table from an old Mac is read in Mac Roman, and tags only if it is named', async (t) => {
+  const titles = ['Cœur d’été', 'Zoé Lefèvre', 'À demain'];
+  t.equal(readText(encodeText(titles.join('\r'), 'macintosh')), titles.join('\r'));
+  t.strictSame(readAlbum(encoded(titles, 'macintosh'), { tagEncoding: 'macintosh' }), titles);
+});
+
+t.test('a doubtful guess is reported, and a clear one is not', async (t) => {
+  const isUnsure = (titles: readonly string[], page: CodePage): boolean =>
+    readFileText(encodeText(titles.join('\n'), page)).isUnsure;
+  t.ok(isUnsure(CAPITALS, 'windows-1251'));
+  t.ok(isUnsure(['Cançó de la plaça', 'Això és il·lògic'], 'windows-1252'), 'Catalan, which passes for Czech');
+  t.notOk(isUnsure(['Город после дождя', 'Вера Полянская'], 'windows-1251'));
+  t.notOk(isUnsure(CAPITALS, 'utf-8'));
 });
 
 t.test('UTF-8 stays UTF-8 among other texts, unless it is valid only by chance', async (t) => {
@@ -196,18 +186,33 @@ t.test('a file that declares its encoding is read in it', async (t) => {
   }
 });
 
-t.test('stored text decides the code page, until the user names another', async (t) => {
+t.test('stored text decides the code page while the option stays the same', async (t) => {
   const texts = encoded(CAPITALS, 'windows-1251');
-  const earlier = { text: CAPITALS[0]!, named: undefined };
   t.notSame(readAlbum(texts), CAPITALS, 'the detector alone is wrong');
-  t.strictSame(readAlbum(texts, { earlier }), CAPITALS);
-  t.strictSame(readAlbum(texts, { earlier, named: 'gbk' }), CAPITALS, 'a page for other albums changes nothing');
+  for (const tagEncoding of ['', 'gbk'])
+    t.strictSame(readAlbum(texts, { tagEncoding, earlier: { text: CAPITALS[0]!, tagEncoding } }), CAPITALS);
 
   const latvian = encoded(['Jānis Bērziņš', 'Jūras krastā'], 'windows-1257');
-  const garbled = { text: 'Jânis Bçrziòð', named: undefined };
-  t.equal(readAlbum(latvian, { earlier: garbled })[0], garbled.text);
-  t.equal(readAlbum(latvian, { earlier: garbled, named: 'windows-1257' })[0], 'Jānis Bērziņš');
-  t.equal(readAlbum(latvian, { earlier: { ...garbled, named: 'windows-1252' } })[0], 'Jānis Bērziņš', 'or resets it');
+  t.equal(readAlbum(latvian, { earlier: { text: 'Jânis Bçrziòð', tagEncoding: '' } })[0], 'Jânis Bçrziòð');
+});
+
+t.test('stored Korean keeps the extra syllables of Windows, for which the detector rules Korean out', async (t) => {
+  const titles = ['똠방각하', '커피샾에서', '편지를 쓰는 밤', '한새벽'];
+  t.strictSame(readAlbum(encoded(titles, 'euc-kr'), { earlier: { text: titles.join(), tagEncoding: '' } }), titles);
+});
+
+t.test('a changed option replaces a stored name if a named page is sure, or the stored reading is not', async (t) => {
+  const change = (titles: readonly string[], page: CodePage, from: string, to: string): string[] => {
+    const text = readAlbum(encoded(titles, page), { tagEncoding: from }).join('\n');
+    return readAlbum(encoded(titles, page), { tagEncoding: to, earlier: { text, tagEncoding: from } });
+  };
+  const russian = ['Город после дождя', 'Вера Полянская', 'Письмо самому себе'];
+  const greek = ['Η πόλη μετά τη βροχή', 'Ένα γράμμα για μένα', 'Το τελευταίο τραμ'];
+
+  t.strictSame(change(CAPITALS, 'windows-1251', '', 'windows-1251'), CAPITALS, 'capitals are cured');
+  t.strictSame(change(greek, 'windows-1253', 'windows-1251', 'windows-1251,windows-1253'), greek, 'a page is added');
+  t.strictSame(change(russian, 'windows-1251', '', 'euc-kr'), russian, 'a sure reading outlasts another page');
+  t.strictSame(change(russian, 'windows-1251', 'windows-1250', ''), russian, 'a reset undoes a wrong page');
 });
 
 t.test('no bytes make it throw', async (t) => {

@@ -82,8 +82,8 @@ for (const [name, text, base64] of ALBUMS) {
     });
 }
 
-t.test('a name that is too short to tell stays in code page 437', async (t) => {
-  t.strictSame(await unpacked(t, ['\xab \x82.mp3'], { encode: (path) => Buffer.from(path, 'latin1') }), ['½ é.mp3']);
+t.test('a single short name is read in code page 437', async (t) => {
+  t.strictSame(await unpacked(t, ['Caf\x82.mp3'], { encode: (path) => Buffer.from(path, 'latin1') }), ['Café.mp3']);
 });
 
 t.test('UTF-8 names from a Mac survive beside names that Windows added', async (t) => {

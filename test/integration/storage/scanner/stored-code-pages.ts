@@ -60,7 +60,7 @@ const titlesIn = ({ files }: MemoryFileStore): (string | undefined)[] =>
     .flatMap(({ description, cue }) => (cue?.tracks ?? [description]).map((each) => each?.tags.title));
 
 /** Scans until every file on the disk has been read, and the store has no others. */
-async function scan(folder: string, files: MemoryFileStore, tagEncoding?: CodePage): Promise<void> {
+async function scan(folder: string, files: MemoryFileStore, tagEncoding?: string): Promise<void> {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /mp3$|flac$/.test(name));
   const ignore = (): void => {};
   const listener = { onFound: ignore, onChanged: ignore, onLost: ignore };
@@ -110,8 +110,8 @@ for (const [how, move] of Object.entries(MOVES)) {
   });
 }
 
-t.test('naming a code page for other albums changes no title', options, async (t) => {
+t.test('naming the code pages reads each album in one of them', options, async (t) => {
   const { folder, files } = await scannedByNinth(t);
-  await scan(folder, files, 'euc-kr');
-  t.strictSame(titlesIn(files), TITLES);
+  await scan(folder, files, 'windows-1251,euc-kr');
+  t.strictSame(titlesIn(files), [...CAPITALS, 'Cafй Mцwe', ...CAPITALS]);
 });

@@ -8,7 +8,9 @@ import {
   IGNORE_PATTERN_WILDCARDS_MAX,
 } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import { readText } from '../../../lib/text/decode.ts';
+import { ALL_PAGES } from '../../../lib/text/code-pages.ts';
+import { convert, rawOf } from '../../../lib/text/decode.ts';
+import { isUnicode, readUnicode } from '../../../lib/text/unicode.ts';
 import { readFile, stat } from '../../gate/fs.ts';
 import { IGNORE_FILE_NAMES, type Problem, reasonOf } from './folder.ts';
 
@@ -42,17 +44,43 @@ function isUsable(pattern: string): boolean {
   }
 }
 
+const isAscii = (text: string): boolean => /^[\0-\x7f]*$/.test(text);
+
+/** A page that loses the letters is left out, because it would turn `*é` into `*`. */
+function readingsOf(line: string): string[] {
+  if (isAscii(line)) return [line];
+  return [...new Set(ALL_PAGES.map((page) => convert(line, page)))].filter((reading) => !isAscii(reading.trim()));
+}
+
+/**
+ * The readings of each line. A name or two can't reveal their code page, and a wrong guess would share a folder that
+ * was meant to be left out. So an old file applies in every page: the wrong readings name nothing that exists.
+ */
+function linesIn(bytes: Uint8Array): string[][] {
+  const lineEnd = /\r\n?|\n/;
+  if (isUnicode(bytes))
+    return readUnicode(bytes)
+      .split(lineEnd)
+      .map((line) => [line]);
+  return rawOf(bytes)
+    .replace(/^\xef\xbb\xbf/, '')
+    .split(lineEnd)
+    .map(readingsOf);
+}
+
 function parse(folder: string, name: string, bytes: Uint8Array): IgnoreFile {
   const isMpd = name === '.mpdignore';
-  const lines = readText(bytes)
-    .normalize()
-    .split(/\r\n?|\n/)
-    .map((line) => line.trim());
-  // MPD has no negation, so "!Unsorted" names a folder.
-  const all = lines.map((line) => (line.startsWith('#') ? '' : isMpd ? line.replace(/^!/, '\\!') : line));
-  const written = all.filter((line) => line !== '');
+  const patternIn = (reading: string): string[] => {
+    const line = reading.normalize().trim();
+    if (line === '' || line.startsWith('#')) return [];
+    // MPD has no negation, so "!Unsorted" names a folder.
+    return [isMpd ? line.replace(/^!/, '\\!') : line];
+  };
+  const lines = linesIn(bytes).map((readings) => readings.flatMap(patternIn));
+  const written = lines.flat();
   const usable = written.filter(isUsable);
-  const firstBad = usable.length === written.length ? -1 : all.findIndex((line) => !isUsable(line));
+  const isBad = (patterns: readonly string[]): boolean => patterns.length > 0 && !patterns.some(isUsable);
+  const firstBad = usable.length === written.length ? -1 : lines.findIndex(isBad);
   return {
     folder,
     name,

@@ -107,6 +107,9 @@ const omittedLines = ({ unknown, tables, refused }: OmittedFiles): string[] => [
 const droppedDatesLine = (dates: number): string =>
   `Unclear dates left out: ${dates.toLocaleString('en')}. This doesn't affect their songs. To keep the dates, write them like 2025-06-13.`;
 
+export const unsureLine = (file: string): string =>
+  `The letters in ${printable(file)} may have been misread. If the missing songs look garbled, save it as UTF-8 and import it again.`;
+
 export function importText(
   { id, files, profile, state, summary, acknowledged }: ImportJson,
   { omitted, look }: { readonly omitted: readonly OmittedFiles[]; readonly look: Look },
@@ -122,6 +125,7 @@ export function importText(
     summary.followed !== undefined && followedLine(summary.followed, summary.playlistFiles ?? 0),
     summary.albumPlaylists !== undefined && albumsLine(summary.albumPlaylists),
     summary.droppedDates !== undefined && droppedDatesLine(summary.droppedDates),
+    summary.unsureFile !== undefined && unsureLine(summary.unsureFile),
     ...omitted.flatMap(omittedLines),
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',
     acknowledged === 'local only' && LOCAL_ONLY,

@@ -13,6 +13,11 @@ const TallySchema = object({
   missing: { ...count, description: 'About songs, albums or artists that are not in the library' },
 });
 
+const unsureFile = {
+  ...text,
+  description: 'Set if many songs are missing: a file that is not Unicode, and whose code page may have been misjudged',
+};
+
 const SummarySchema = object(
   {
     playlists: TallySchema,
@@ -44,6 +49,7 @@ const SummarySchema = object(
       ...count,
       description: 'Number of unclear dates added in tables, whose songs are imported without them; absent if none',
     },
+    unsureFile,
     playlistFiles: { ...count, description: 'Number of playlist files, such as M3U; absent if there are none' },
     followed: { ...count, description: 'How many of those are now followed; absent unless `follow` was given' },
     albumPlaylists: {
@@ -187,6 +193,7 @@ const ImportedSchema = object(
   },
   {
     isConverted: { ...flag, description: 'Set if an existing playlist follows the file, instead of a new one' },
+    unsureFile,
     usesTagPath: {
       ...flag,
       description: 'Set if rules about file paths are compared with paths made from tags instead',

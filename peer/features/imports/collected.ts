@@ -61,6 +61,8 @@ export class Collection {
   readonly leftOut = Object.fromEntries(LEFT_OUT_REASONS.map((reason) => [reason, 0])) as Record<LeftOutReason, number>;
   /** The number of dates added that couldn't be read. */
   droppedDates = 0;
+  /** The first file whose code page is a doubtful guess. */
+  unsureFile: string | undefined;
   /** Plays and playlist entries. */
   #entries = 0;
 
@@ -76,6 +78,9 @@ export class Collection {
         break;
       case 'droppedDate':
         this.droppedDates += 1;
+        break;
+      case 'unsureText':
+        this.unsureFile ??= record.file;
         break;
       case 'podcast':
         checkCount(this.podcasts.add(record.name).size, IMPORT_SONGS_MAX, 'podcasts');
@@ -126,6 +131,7 @@ export class Collection {
     for (const name of other.podcasts) this.podcasts.add(name);
     for (const reason of LEFT_OUT_REASONS) this.leftOut[reason] += other.leftOut[reason];
     this.droppedDates += other.droppedDates;
+    this.unsureFile ??= other.unsureFile;
     this.#entries += other.#entries;
   }
 

@@ -16,6 +16,7 @@ import { ImportedPlays } from '../../user-data/imported-plays.ts';
 import { partChanges } from '../../user-data/imports/past-imports.ts';
 import { artistsByName } from '../../user-data/playlists/files/artist-names.ts';
 import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
+import { foundFew } from '../../user-data/playlists/files/read.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { markOwnedAlbums } from '../wishlist/owned-albums.ts';
 import { missingItems, readMissingMusic, wishlistPage } from '../wishlist/wishlists.ts';
@@ -88,7 +89,7 @@ export class Import {
     for await (const record of records) {
       file.add(record, now);
       // These records are not imported, so they count towards neither the file's size nor its formats.
-      if (['leftOut', 'droppedDate', 'podcast'].includes(record.record.type)) continue;
+      if (['leftOut', 'droppedDate', 'unsureText', 'podcast'].includes(record.record.type)) continue;
       formats.add(record.format);
       if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record);
       count += 1;
@@ -210,14 +211,18 @@ export class Import {
     const acknowledged = await (isPreview ? this.#preview(steps) : this.#write(plan, steps, options));
 
     const wishlist = wishlistPage(await missing.rank(), people.wishlist.dismissedBy(profile), { limit: TOP_ALBUMS });
+    const summary = plan.summary();
+    const unsureFile =
+      foundFew({ missing: summary.missingSongs, songs: collection.songs.size }) && collection.unsureFile;
     this.#set({
       state: isPreview ? 'previewed' : 'done',
       done: this.#status.total,
       summary: {
-        ...plan.summary(),
+        ...summary,
         wishlist: await markOwnedAlbums(wishlist, library),
         scanning,
         ...(collection.droppedDates > 0 && { droppedDates: collection.droppedDates }),
+        ...(unsureFile && { unsureFile: tidy(unsureFile) }),
         ...(playlistFiles > 0 && { playlistFiles }),
         ...(this.#albumFiles.size > 0 && { albumPlaylists: this.#albumFiles.size }),
         ...(follows && { followed: followed.length }),

@@ -1,5 +1,5 @@
 // The playlists and rating tags in this computer's music folders.
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { NotResponding } from '../../../storage/gate/gate.ts';
 import { RatingReader } from '../../../storage/scanner/ratings/rating-reader.ts';
@@ -31,6 +31,7 @@ async function* playlists({ playlistPaths }: MusicFolders): AsyncGenerator<Forma
     if (playlist === undefined || playlist.entries.length === 0) continue;
     const songs = playlist.entries.map((entry) => resolvedIn(dirname(path), entry));
     yield { format: 'Playlist files', record: { type: 'playlist', name: playlist.name, songs, file: { path } } };
+    if (playlist.isUnsure) yield { format: 'Playlist files', record: { type: 'unsureText', file: basename(path) } };
   }
 }
 

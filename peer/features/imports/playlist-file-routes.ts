@@ -5,7 +5,7 @@ import type { Core } from '../../core/core.ts';
 import { fullPath } from '../../core/this-computer/folder-browser.ts';
 import { songWithin } from '../../library/scope.ts';
 import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
-import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
+import { foundFew, readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
 import { usesAny } from '../../user-data/playlists/smart/sources.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
@@ -38,12 +38,15 @@ export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typ
 
     const wanted = { name: name ?? file.name, songs: entries };
     const created = await core.people(({ playlists }) => playlists.create(who, wanted));
+    const missing = entries.flatMap((entry) => (typeof entry === 'string' ? [] : [describedSong(entry)]));
+    const isSuspect = file.isUnsure && foundFew({ missing: missing.length, songs: entries.length });
     return {
       id: created.id,
       name: wanted.name,
       songs: entries.length,
-      missing: entries.flatMap((entry) => (typeof entry === 'string' ? [] : [describedSong(entry)])),
+      missing,
       streams: file.streams,
+      ...(isSuspect && { unsureFile: file.name }),
       acknowledged: created.acknowledged,
     };
   },

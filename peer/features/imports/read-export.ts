@@ -73,7 +73,11 @@ async function* readSource(
       guessedFile: source.name,
       headings: fit.headings,
     };
-    for await (const record of reader.read(source, upload)) yield { format: reader.format, record, ...guessed };
+    const { format } = reader;
+    let isUnsure = false;
+    const watched: Source = { name: source.name, bytes: () => source.bytes(), onUnsure: () => (isUnsure = true) };
+    for await (const record of reader.read(watched, upload)) yield { format, record, ...guessed };
+    if (isUnsure) yield { format, record: { type: 'unsureText', file: source.name } };
     return true;
   } catch (error) {
     throw errorInFile(label, error);

@@ -7,6 +7,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import { followingId } from '../../user-data/playlists/derived-ids.ts';
 import { calledBy, describedSong } from '../../user-data/playlists/files/entries.ts';
+import { foundFew } from '../../user-data/playlists/files/read.ts';
 import { ANY_FOLDER } from '../../user-data/playlists/follow-records.ts';
 import { calledItem, calledSongOf, playlistName } from '../../user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
@@ -186,12 +187,15 @@ export async function startFollowing(start: Start): Promise<Followed> {
   });
   await people.settled();
 
+  const missing = missingIn(people, id);
+  const isSuspect = file.isUnsure && foundFew({ missing: missing.length, songs: songs.length });
   return {
     id,
     name: people.playlists.playlist(id).shownName,
     songs: songs.length,
-    missing: missingIn(people, id),
+    missing,
     streams: file.streams,
+    ...(isSuspect && { unsureFile: file.name }),
     acknowledged,
     was: existing === undefined ? 'new' : existing.isFollowing ? 'following' : 'ordinary',
   };

@@ -99,6 +99,7 @@ export function Summary({ summary, isDone }: SummaryProps): VNode {
       )}
       {summary.albumPlaylists !== undefined && <p>{words.albumPlaylists(summary.albumPlaylists)}</p>}
       {summary.droppedDates !== undefined && <p>{words.droppedDates(summary.droppedDates)}</p>}
+      {summary.unsureFile !== undefined && <p>{words.unsureFile(summary.unsureFile)}</p>}
       {summary.dates.added > 0 && <p>{words.sharedDates}</p>}
       {isAheadOfScan(summary) && <p>{words.scanning}</p>}
       {summary.missingSongs > 0 && <Missing summary={summary} />}

@@ -16,7 +16,7 @@ import { VisibilityField } from './details-sheet.tsx';
 import { createEmptyPlaylist } from '../../state/playlists/edit-playlists.ts';
 import { pickPlaylistFolder } from './from-folder.ts';
 import './sheets.css';
-import { playlists as words } from '../../locales/later-texts.ts';
+import { imports, playlists as words } from '../../locales/later-texts.ts';
 
 export const newSheet = (): VNode => <NewSheet />;
 
@@ -145,7 +145,7 @@ function NewSheet() {
 
 /** Lists the songs in a file that the library doesn't have. */
 const Report = ({
-  imported: { id, name, songs, missing, streams, usesTagPath },
+  imported: { id, name, songs, missing, streams, unsureFile, usesTagPath },
 }: {
   readonly imported: ImportedJson;
 }) => (
@@ -164,6 +164,7 @@ const Report = ({
         </ul>
       </>
     )}
+    {unsureFile !== undefined && <p>{imports.unsureFile(unsureFile)}</p>}
     {usesTagPath && <p>{words.usesTagPath}</p>}
     {streams > 0 && <p class="soft">{words.streams(streams)}</p>}
     <Button class="main" onClick={() => open(id)}>

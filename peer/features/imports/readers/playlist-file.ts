@@ -19,7 +19,8 @@ export const playlistFile: Reader = {
       if (bytes > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', 'it is too large for a playlist');
       chunks.push(chunk);
     }
-    const { name, entries } = readPlaylistFile(Buffer.concat(chunks), source.name);
+    const { name, entries, isUnsure } = readPlaylistFile(Buffer.concat(chunks), source.name);
+    if (isUnsure) source.onUnsure?.();
     yield { type: 'playlist', name, songs: entries };
   },
 };

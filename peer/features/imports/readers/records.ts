@@ -45,6 +45,8 @@ export type ImportRecord =
   | { readonly type: 'leftOut'; readonly reason: LeftOutReason }
   /** A date added that couldn't be read. Its song has a record of its own. */
   | { readonly type: 'droppedDate' }
+  /** A file whose code page is a doubtful guess. */
+  | { readonly type: 'unsureText'; readonly file: string }
   /** A podcast that the person follows. Older Spotify histories list its episodes like songs. */
   | { readonly type: 'podcast'; readonly name: string }
   /** For programs that keep a count but no history. */

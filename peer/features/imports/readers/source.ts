@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { TableHeadings } from '../../../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../../../lib/errors.ts';
-import { type Decode, fileDecoderFor } from '../../../../lib/text/decode.ts';
+import { type Decoder, fileDecoderFor } from '../../../../lib/text/decode.ts';
 import { utf16OrderOf } from '../../../../lib/text/unicode.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import type { ImportRecord } from './records.ts';
@@ -13,6 +13,8 @@ export interface Source {
   readonly name: string;
   /** Each call starts at the beginning. */
   bytes(): AsyncIterable<Buffer>;
+  /** Called if the file's code page is a doubtful guess. */
+  onUnsure?(): void;
 }
 
 /** The state that the files of one upload share. */
@@ -63,7 +65,7 @@ async function* piecesOf(source: Source): AsyncGenerator<Buffer> {
 }
 
 /** Reads the file a second time, so that all of it decides on one code page. */
-async function decoderOf(source: Source): Promise<Decode> {
+async function decoderOf(source: Source): Promise<Decoder> {
   const pieces: Buffer[] = [];
   let bytes = 0;
   for await (const piece of piecesOf(source)) {
@@ -78,13 +80,15 @@ async function decoderOf(source: Source): Promise<Decode> {
 /** Decodes a file piece by piece. */
 export async function* textIn(source: Source): AsyncGenerator<string> {
   let unicode: InstanceType<typeof TextDecoder> | undefined;
-  let legacy: Decode | undefined;
+  let legacy: Decoder | undefined;
   for await (const piece of piecesOf(source)) {
     const order = unicode === undefined ? utf16OrderOf(piece) : undefined;
     unicode ??= new TextDecoder(order === undefined ? 'utf-8' : `utf-16${order}`);
 
     if (unicode.encoding === 'utf-8' && !isUtf8(piece)) legacy ??= await decoderOf(source);
-    yield legacy ? legacy(piece) : unicode.decode(piece, { stream: true });
+    const text = legacy ? legacy.decode(piece) : unicode.decode(piece, { stream: true });
+    if (legacy?.isUnsure()) source.onUnsure?.();
+    yield text;
   }
 }
 

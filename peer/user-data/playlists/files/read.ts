@@ -3,7 +3,7 @@
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
-import { readText } from '../../../../lib/text/decode.ts';
+import { readFileText } from '../../../../lib/text/decode.ts';
 import { Entries, type Listing, type PlaylistEntry } from './entries.ts';
 import { readM3u } from './m3u.ts';
 import { readPls } from './pls.ts';
@@ -17,7 +17,13 @@ export interface PlaylistFile {
   readonly entries: readonly PlaylistEntry[];
   /** Number of web addresses, such as radio stations, that were left out. */
   readonly streams: number;
+  /** Set if the file isn't Unicode, and its code page is a doubtful guess. */
+  readonly isUnsure?: boolean;
 }
+
+/** A doubt about a file's code page is only worth mentioning if many of its songs were not found. */
+export const foundFew = ({ missing, songs }: { readonly missing: number; readonly songs: number }): boolean =>
+  missing > 0 && 4 * missing >= songs;
 
 /** Characters at the beginning of a file that are checked to see whether it is text. */
 const LOOKED_AT_CHARACTERS = 4_096;
@@ -49,7 +55,7 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
   if (bytes.byteLength > PLAYLIST_FILE_BYTES_MAX)
     throw new PeerError('TOO_LARGE', `${file} is too large for a playlist`);
 
-  const text = readText(bytes);
+  const { text, isUnsure } = readFileText(bytes);
   if (text.trim() === '') throw new PeerError('BAD_USAGE', `${file} is empty`);
 
   const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];
@@ -66,5 +72,6 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
     name: tidy(name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)),
     entries: listing.entries.all,
     streams: listing.entries.streams,
+    ...(isUnsure && { isUnsure }),
   };
 }

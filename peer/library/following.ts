@@ -61,15 +61,15 @@ export function followingByKey<T>(keysMax: number): (library: Library, key: stri
   const all = new WeakMap<Library, LRUCache<string, { readonly version: number; readonly value: T }>>();
   return (library, key, { build, update }) => {
     const values = all.getOrInsertComputed(library, () => new LRUCache({ max: keysMax }));
-    let known = values.get(key);
+    const known = values.get(key);
+    if (known?.version === library.version) return known.value;
+
+    // An update that throws must not leave a value that is half changed.
     values.delete(key);
-    if (known?.version !== library.version) {
-      const changes = known && library.changesSince(known.version);
-      const value = known && changes ? update(known.value, changes, library) : build(library);
-      known = { version: library.version, value };
-    }
-    values.set(key, known);
-    return known.value;
+    const changes = known && library.changesSince(known.version);
+    const value = known && changes ? update(known.value, changes, library) : build(library);
+    values.set(key, { version: library.version, value });
+    return value;
   };
 }
 

@@ -111,6 +111,20 @@ await t.test("ListenBrainz's feedback takes its names from a listen", async (t) 
   t.strictSame(await read('old.json', `[${listen}]`), [play]);
 });
 
+await t.test("ListenBrainz's feedback alone is refused only if none of its likes has names", async (t) => {
+  const names = { track_name: song.title, artist_name: song.artist, release_name: song.album };
+  const named = JSON.stringify({ score: 1, recording_msid: 'a', track_metadata: names });
+  const unnamed = JSON.stringify({ score: 1, recording_msid: 'b', track_metadata: null });
+  t.strictSame(await read('feedback.json', `[${unnamed},${named},${unnamed}]`), [{ type: 'like', song }]);
+  await t.rejects(read('feedback.json', `[${unnamed}]`), { message: /whole ZIP file/ });
+});
+
+await t.test("a note below TuneMyMusic's rows is no song, but a song without a type is refused", async (t) => {
+  const table = 'Track name,Artist name,Album,Playlist name,Type,ISRC\nCafé,Nora Feld,Blue Hour,,Favorite,\n';
+  t.strictSame(await read('Library.csv', `${table}Saved in March,,,,,\n`), [{ type: 'like', song }]);
+  await t.rejects(read('Library.csv', `${table}Rain,Ivo,,,,\n`), { message: /unknown type/ });
+});
+
 await t.test('a row of totals is no song, and a length may have wide digits or its unit', async (t) => {
   const songs = [{ title: 'Total', artist: 'Ivo', durationMs: 200_000 }];
   for (const text of [

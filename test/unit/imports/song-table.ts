@@ -67,6 +67,12 @@ await t.test('times of plays make a history', async (t) => {
   ]);
 });
 
+await t.test('a placeholder for the length of a play does not make it too short', async (t) => {
+  const history = (length: string): string => `Played at,Title,Artist,ms played\n2024-03-01 18:05,Oak,Tess,${length}`;
+  for (const length of ['', 'NULL', '#N/A', 'NaN', '-']) t.strictSame(await read(history(length)), [play], length);
+  t.strictSame(await read(history('0')), [{ type: 'leftOut', reason: 'short' }]);
+});
+
 await t.test('rows without an artist or a time are reported', async (t) => {
   t.strictSame(await read('Track,Artist\n'), []);
   const text = 'Date,Title,Artist\n,Elm,Tess\n2024-03-01 18:05,Oak,Tess\n,Total,';

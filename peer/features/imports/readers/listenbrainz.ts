@@ -41,17 +41,20 @@ export const listenBrainzFeedback: Reader = {
   format: 'ListenBrainz',
   recognises: (head) => isJsonWith(head, 'score', 'recording_msid') || isJsonWith(head, 'score', 'recording_mbid'),
   async *read(source, { loved, isArchive }) {
+    let hasNames = false;
     for await (const { item } of jsonItems(source, await pathsOf(source))) {
       // A score of 1 means that the recording is loved.
       if (countField(item.score) !== 1) continue;
       const track = fieldsOf(item.track_metadata);
       const song = songOf({ title: track.track_name, artist: track.artist_name, album: track.release_name });
       const like = { at: timeField(item.created), isNamed: false };
+      hasNames ||= song !== undefined;
       if (song) yield { type: 'like', song, at: like.at };
-      else if (!isArchive)
-        throw new PeerError('UNSUPPORTED', 'it has no song names; import the whole ZIP file instead');
       else for (const id of [item.recording_mbid, item.recording_msid]) if (id) loved.set(textField(id), like);
       if (loved.size > 2 * IMPORT_SONGS_MAX) throw new PeerError('TOO_LARGE', 'it has too many liked songs');
     }
+
+    if (!isArchive && !hasNames && loved.size > 0)
+      throw new PeerError('UNSUPPORTED', 'it has no song names; import the whole ZIP file instead');
   },
 };

@@ -54,7 +54,8 @@ function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'list
   // Day numbers are dates by now. Another small number may be a year or a length, so it is refused rather than guessed.
   if (isSmallNumber(row.time)) throw unclearTime(row.time);
   const time = playTimeField(`${row.time} ${row.clock}`);
-  if (!time || !row.listenedMs) return playRecord(song, time);
+  // A placeholder such as NULL or #N/A leaves the length unknown, like an empty cell, and doesn't make the play short.
+  if (!time || !/\p{Nd}/u.test(row.listenedMs)) return playRecord(song, time);
 
   const listenedMs = countField(row.listenedMs.replace(/ms$/, ''));
   if (listenedMs < PLAY_MIN_MS) return leftOut('short');

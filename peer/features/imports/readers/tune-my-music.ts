@@ -44,10 +44,13 @@ export const tuneMyMusic: Reader = tableReader({
           break;
         }
         default:
-          throw lookalikeError(
-            'TuneMyMusic',
-            `has rows of the unknown type "${textField(row.type).slice(0, 40)}"; remove them`,
-          );
+          if (row.type || artist)
+            throw lookalikeError(
+              'TuneMyMusic',
+              `has rows of the unknown type "${textField(row.type).slice(0, 40)}"; remove them`,
+            );
+          // A row with neither is a note or a sum that was added in a spreadsheet.
+          yield leftOut('incomplete');
       }
     }
     // These likes have no dates, and the one that is written last is listed first.

@@ -10,7 +10,8 @@ const path = join(t.testdir(), 'upload');
 async function read(name: string, contents: Buffer | string): Promise<ImportRecord[]> {
   writeFileSync(path, contents);
   const records: ImportRecord[] = [];
-  for await (const { record } of readExport({ path, name })) if (record.type !== 'leftOut') records.push(record);
+  for await (const { record } of readExport({ path, name }))
+    if (record.type !== 'leftOut' && record.type !== 'unsureText') records.push(record);
   return JSON.parse(JSON.stringify(records)) as ImportRecord[];
 }
 

@@ -29,12 +29,15 @@ function isInsideChapter(marker: Marker, before: Marker): boolean {
 
 /** The markers that start chapters. The first always counts, because a file may begin inside a chapter. */
 export function overDriveChapterMarkers(texts: readonly TagText[]): Marker[] {
+  const markers = markersIn(texts);
   const chapters: Marker[] = [];
-  for (const marker of markersIn(texts)) {
+  for (const marker of markers) {
     const before = chapters.at(-1);
     if (!before || !isInsideChapter(marker, before)) chapters.push(marker);
   }
-  return chapters;
+
+  // A file with a single chapter keeps its markers, because only a file with chapters may be a whole book.
+  return chapters.length > 1 ? chapters : markers;
 }
 
 /** The parser is lenient, because names may have a bare ampersand. It gives the names of elements in upper case. */

@@ -155,6 +155,7 @@ t.test("OverDrive's markers inside a chapter are no chapters", async (t) => {
     real.map((name) => name.trim()),
   );
   t.strictSame(await titlesOf('  Five (00:00)', '  Five (04:10)', 'Six'), ['Five (00:00)', 'Six']);
+  t.strictSame(await titlesOf('Tale', 'Tale (04:10)'), ['Tale', 'Tale (04:10)'], 'or it would stop being a whole book');
 });
 
 const box = (name: string, ...parts: Buffer[]): Buffer =>

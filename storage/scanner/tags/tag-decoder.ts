@@ -49,8 +49,9 @@ function choose(sample: Sample, { tagEncoding = '', earlier }: DecodeHints): Cho
   const stored = sample.guess(preferred.length > 0 ? preferred : gave);
   if (earlier.tagEncoding === tagEncoding) return stored;
 
+  // Removing the option must undo it, because a named page garbles the albums whose own page wasn't named.
   const fresh = sample.guess(offered);
-  const isConfirmed = fresh.isSure && named.some((page) => page === fresh.page);
+  const isConfirmed = fresh.isSure && (named.length === 0 || named.some((page) => page === fresh.page));
   return isConfirmed || !stored.isSure ? { ...fresh, isFresh: true } : stored;
 }
 

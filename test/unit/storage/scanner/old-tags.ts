@@ -69,6 +69,14 @@ for (const album of IN_CAPITALS) {
   });
 }
 
+t.test('removing the option restores an album whose page it did not name', async (t) => {
+  const turkish = SHORT[1];
+  const path = write(t, turkish);
+  const garbled = await scanFile(path, { tagEncoding: 'gbk' });
+  t.strictNotSame(namesOf(garbled), expectedOf(turkish));
+  t.strictSame(namesOf(await scanFile(path, { earlier: storedAs(garbled, '11 gbk') })), expectedOf(turkish));
+});
+
 t.test('an album that is clear, or Unicode, gets no remark', async (t) => {
   const titles = ['Город после дождя', 'Письмо самому себе'];
   for (const page of ['windows-1251', 'utf-8'])

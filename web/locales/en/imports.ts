@@ -70,7 +70,7 @@ export const imports = {
   droppedDates: (dates: number): string =>
     `Unclear dates left out: ${number(dates)}. This doesn’t affect their songs. To keep the dates, write them like 2025-06-13.`,
   unsureFile: (name: string): string =>
-    `The letters in ${name} may have been misread. If the missing songs look garbled, save it as UTF-8 and import it again.`,
+    `The letters in “${name}” may have been misread. If the missing songs look garbled, save it as UTF-8 and import it again.`,
   guessed: (name: string, format: string): string =>
     `${name} was read as the format that it most resembles (${format}). Check the result.`,
   table: (name: string, { title, artist, album, time }: TableHeadings): string =>

@@ -69,7 +69,7 @@ export const imports: Texts['imports'] = {
   droppedDates: (dates: number): string =>
     `Fechas dudosas omitidas: ${number(dates)}. Esto no afecta a sus canciones. Para conservar las fechas, escríbelas como 2025-06-13.`,
   unsureFile: (name: string): string =>
-    `Puede que las letras de ${name} se hayan leído mal. Si las canciones que faltan se ven ilegibles, guarda el archivo como UTF-8 e impórtalo de nuevo.`,
+    `Puede que las letras de «${name}» se hayan leído mal. Si las canciones que faltan se ven ilegibles, guarda el archivo como UTF-8 e impórtalo de nuevo.`,
   guessed: (name: string, format: string): string =>
     `${name} se ha leído con el formato al que más se parece (${format}). Comprueba el resultado.`,
   table: (name: string, { title, artist, album, time }: TableHeadings): string =>

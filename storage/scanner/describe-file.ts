@@ -66,8 +66,9 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
 
   const { prefixHash, suffixHash, payload, song } = hashes;
   const { start, end } = file.layout.payload;
-  // A known length of 0 means that an earlier release couldn't read it.
-  const durationMs = sane(hashes.durationMs || (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
+  // Releases up to 0.10 stored a length of 0 for many damaged files whose length can now be read.
+  const measuredMs = parsed.isPartial ? hashes.durationMs || undefined : hashes.durationMs;
+  const durationMs = sane(measuredMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
   const { codec, suffix } = codecAndSuffixOf(audio);
 
   const texts = new TagTexts(parsed, decode);

@@ -11,8 +11,8 @@ import { until } from '../../lab/until.ts';
 
 const ARTIST = 'ГРУППА МАЯК';
 const TITLES = ['ДОРОГА НА СЕВЕР', 'КАПИТАН', 'Я ИДУ ДОМОЙ'];
-const old = (text) => encodeText(text, 'windows-1251');
-const oldFrame = (id, text) => frame(3, id, Buffer.concat([Buffer.of(0), old(text)]));
+const old = (text: string) => encodeText(text, 'windows-1251');
+const oldFrame = (id: string, text: string) => frame(3, id, Buffer.concat([Buffer.of(0), old(text)]));
 
 t.test('garbled text is pointed out where it matters, and the option cures an album', async (t) => {
   const place = await home(t);
@@ -37,15 +37,17 @@ t.test('garbled text is pointed out where it matters, and the option cures an al
     ({ stdout }) => TITLES.every((title) => stdout.includes(title)),
   );
 
-  const importing = async (command, name, text) => {
+  const importing = async (command: readonly string[], name: string, text: string) => {
     const path = join(place.data, '..', name);
     writeFileSync(path, old(text));
     const { stdout, stderr } = await run(...command, path, '--profile', 'Anna');
     return stdout + stderr;
   };
   const table = ['Title,Artist', ...TITLES.map((title) => `${title},${ARTIST}`)].join('\n');
-  const listOf = (pathOf) => TITLES.map((title, i) => `#EXTINF:1,${ARTIST} - ${title}\n${pathOf(i)}\n`).join('');
-  const [lost, found] = [listOf((i) => `D:/x${i}.wma`), listOf((i) => join(place.music, `Album/${i}.mp3`))];
+  const listOf = (pathOf: (index: number) => string) =>
+    TITLES.map((title, i) => `#EXTINF:1,${ARTIST} - ${title}\n${pathOf(i)}\n`).join('');
+  const lost = listOf((i) => `D:/x${i}.wma`);
+  const found = listOf((i) => join(place.music, `Album/${i}.mp3`));
   const DOUBT = /may have been misread.*UTF-8/s;
 
   t.match(await importing(['import'], 'songs.csv', table), DOUBT);

@@ -73,6 +73,7 @@ async function* readSource(
       guessedFile: source.name,
       headings: fit.headings,
     };
+
     const { format } = reader;
     let isUnsure = false;
     const watched: Source = { name: source.name, bytes: () => source.bytes(), onUnsure: () => (isUnsure = true) };

@@ -154,6 +154,8 @@ t.test('a few titles in another language are read right in a long English playli
     const playlist = [...english, ...titles].join('\n');
     t.ok(readText(encodeText(playlist, pages[0]!)) === playlist, language);
   }
+  const oneWord = [...english, 'Весна'].join('\n');
+  t.ok(readText(encodeText(oneWord, 'windows-1251')) === oneWord, 'and so is a single word');
 });
 
 t.test('a table or sheet from an old Mac is read in Mac Roman, and tags only if it is named', async (t) => {

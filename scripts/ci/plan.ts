@@ -21,6 +21,7 @@ export const IN_EVERY_RUN: readonly string[] = [
   'test/integration/recovery/last-copies.ts',
   'test/integration/recovery/lost-songs.ts',
   'test/integration/recovery/restore-songs.ts',
+  'test/integration/storage/scanner/tag-record.ts',
   'test/browser/bad-day.ts',
   'test/browser/closed-phone.ts',
   'test/browser/library-lists.ts',

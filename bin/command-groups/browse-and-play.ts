@@ -87,6 +87,7 @@ function declarePlaying(program: Command): void {
     .option('--shuffle', 'Shuffle all matching songs, or the whole library if no song is given')
     .option('--next', 'Play after the current song, on the device that you are using or that --on names')
     .option('--queue', 'Add to your queue on that device instead of playing now')
+    .option('--last', 'Play after the album or playlist that is playing on that device')
     .option('--on <device...>', 'Play on another device, or move your current playback there if no song is given')
     .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)

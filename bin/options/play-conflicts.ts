@@ -4,15 +4,16 @@ import { PeerError } from '../../lib/errors.ts';
 const CONFLICTS: Readonly<Record<string, readonly string[]>> = {
   playlist: ['album', 'artist', 'liked', 'output', 'file'],
   liked: ['album', 'artist', 'output', 'file'],
-  next: ['queue', 'output', 'file', 'player'],
-  queue: ['output', 'file', 'player'],
+  next: ['queue', 'last', 'output', 'file', 'player'],
+  queue: ['last', 'output', 'file', 'player'],
+  last: ['output', 'file', 'player'],
   on: ['output', 'file', 'player'],
 };
 
 /** The options that say what to play. */
 const SELECTIONS = ['album', 'artist', 'playlist', 'liked'];
 /** The options that make no sense for the whole library, or for moving playback. */
-const NEED_SONGS = ['next', 'queue', 'output', 'file'];
+const NEED_SONGS = ['next', 'queue', 'last', 'output', 'file'];
 
 /** @returns whether the words or an option name any songs
  *  @throws PeerError BAD_USAGE */

@@ -1,10 +1,12 @@
-// Adds songs to the queue that a person is listening to on a device.
+// Adds songs to the queue that is playing on a device.
 import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';
 import { ALARM_QUEUE_PREFIX } from '../../lib/playback/alarm-queue.ts';
+import { startsOwnQueue } from '../../lib/playback/whose-queue.ts';
 import { comparable } from '../../lib/typed-names.ts';
+import { PARTY } from '../../peer/user-data/base/profile.ts';
 import type { Client } from '../client.ts';
 import { currentName } from '../options/profile.ts';
 import { printable } from '../output/text.ts';
@@ -13,7 +15,7 @@ import { heardSongs } from './listen.ts';
 import { describeSongs } from './play-on.ts';
 import type { Source } from './queue-source.ts';
 
-export type AddedPlace = 'next' | 'queue';
+export type AddedPlace = 'last' | 'next' | 'queue';
 
 interface AddOptions {
   readonly place: AddedPlace;
@@ -24,7 +26,8 @@ interface AddOptions {
   readonly source: Source | undefined;
 }
 
-/** The person's queue that is playing, or else their latest one on an online device. @throws PeerError NOT_FOUND */
+/** The person's queue that is playing, or else their latest one on an online device. On a device that was named, it is
+ *  the queue of whoever is listening there. @throws PeerError NOT_FOUND */
 async function findQueue(
   client: Client,
   { on, profile, place }: AddOptions,
@@ -32,13 +35,14 @@ async function findQueue(
   const name = await currentName(client, profile);
   const devices = on === undefined ? await fetchOnlineDevices(client) : [await findOnlineDevice(client, on)];
 
-  const own = (await client.api('GET /api/queues')).flatMap((queue) => {
+  const candidates = (await client.api('GET /api/queues')).flatMap((queue) => {
     const device = devices.find(({ id }) => queue.devices.includes(id));
+    const isCallers = comparable(queue.person) === comparable(name);
+    const mayAdd = on === undefined ? isCallers : !startsOwnQueue('add', { isCallers, playing: queue.playing });
     // An alarm's queue is emptied when it stops.
-    const isOwn = comparable(queue.person) === comparable(name) && !queue.id.startsWith(ALARM_QUEUE_PREFIX);
-    return device && isOwn && queue.length > 0 ? { queue, device } : [];
+    return device && mayAdd && queue.length > 0 && !queue.id.startsWith(ALARM_QUEUE_PREFIX) ? { queue, device } : [];
   });
-  const found = own.find(({ queue }) => queue.playing) ?? own[0];
+  const found = candidates.find(({ queue }) => queue.playing) ?? candidates[0];
   if (found) return found;
 
   const where = on === undefined ? 'any speaker or web player' : devices[0]?.called;
@@ -51,9 +55,12 @@ export async function addToQueue(client: Client, songs: readonly SongJson[], opt
   const { queue, device } = await findQueue(client, options);
   const heard = await heardSongs(client, songs, options);
   const ids = (options.shuffle ? shuffle(heard) : heard).map(({ id }) => id);
-  await client.api('POST /api/queues/:person/:id', { params: queue, body: { insert: { songs: ids, place } } });
+  // Votes decide the order of a party, so songs can only be requested.
+  const isParty = comparable(queue.person) === PARTY.profile;
+  if (isParty) await client.api('POST /api/party/songs', { body: { profile: options.profile, songs: ids } });
+  else await client.api('POST /api/queues/:person/:id', { params: queue, body: { insert: { songs: ids, place } } });
 
   const what = describeSongs(heard);
-  const line = place === 'next' ? `${what} will play next` : `Added ${what} to the queue`;
+  const line = place === 'next' && !isParty ? `${what} will play next` : `Added ${what} to the queue`;
   process.stdout.write(`${printable(`${line} on ${device.called}`)}\n`);
 }

@@ -241,7 +241,9 @@ const QueueUpdateSchema = input(
         }),
         place: {
           ...choice(INSERT_PLACES),
-          description: 'next: after the current song. queue (default): after the songs added by hand. end: last.',
+          description:
+            'next: after the current song. queue (default): after the songs added by hand. end: after all songs. ' +
+            'last: extends the list that is playing, or acts as `queue` in a radio or library shuffle.',
         },
         after: { ...entry, description: 'Insert after this entry instead, if it is still in the queue' },
         isAdded: { ...flag, description: 'False for songs of the list that is playing. Default: true' },

@@ -11,6 +11,8 @@ export interface Listed {
   readonly isAdded: boolean;
   /** Whether it was added on its own, so that it plays even if it is hidden. */
   readonly isPicked?: boolean | undefined;
+  /** Set if a radio or autoplay chose the song. */
+  readonly reason?: unknown;
 }
 
 export interface EntryList<Entry extends Listed> {
@@ -19,14 +21,22 @@ export interface EntryList<Entry extends Listed> {
   readonly index: number;
 }
 
-/** `next`: right after the current song. `queue`: after the songs that were added by hand. */
-export const INSERT_PLACES = ['next', 'queue', 'end'] as const;
+/** `next`: right after the current song. `queue`: after the songs that were added by hand. `last` is Play last, which
+ *  update-list.ts turns into one of the others. */
+export const INSERT_PLACES = ['next', 'queue', 'end', 'last'] as const;
 export type InsertPlace = (typeof INSERT_PLACES)[number];
 
 export const ENTRY_ID_MAX = 2 ** 52;
 
 /** The first id for some new entries. The others count up from it, so their original order survives a shuffle. */
 export const newEntryId = (): EntryId => Math.floor(Math.random() * ENTRY_ID_MAX);
+
+/** A random distance between two ranges of ids. It is longer than any list, and far too short to use up the ids. */
+const idGap = (): number => Math.floor((1 + Math.random()) * 2 ** 30);
+
+/** The first id for songs that extend a list, so that they stay last when shuffle is turned off. */
+export const entryIdAfter = (entries: readonly Listed[]): EntryId =>
+  entries.reduce((last, { id, isAdded }) => (isAdded ? last : Math.max(last, id)), 0) + idGap();
 
 export function shuffle<T>(list: readonly T[], random: () => number = Math.random): T[] {
   const mixed = [...list];
@@ -93,7 +103,7 @@ export function jumpedWithAdded<Entry extends Listed>(
 export function inserted<Entry extends Listed>(
   { entries, index }: EntryList<Entry>,
   some: readonly Entry[],
-  where: { readonly place: InsertPlace; readonly after?: EntryId | undefined },
+  where: { readonly place: Exclude<InsertPlace, 'last'>; readonly after?: EntryId | undefined },
 ): EntryList<Entry> {
   const known = new Set(entries.map(({ id }) => id));
   const fresh = some.filter(({ id }) => !known.has(id));

@@ -14,18 +14,13 @@ export interface SkipRules<Entry> {
   readonly isHidden?: EntryTest<Entry>;
 }
 
-interface Candidate extends Listed {
-  /** Set if a radio or autoplay chose the song. */
-  readonly reason?: unknown;
-}
-
 /** Whether an entry is part of the album, playlist or other list that was started. */
-const isOfList = ({ isAdded, reason }: Candidate): boolean => !isAdded && reason === undefined;
+const isOfList = ({ isAdded, reason }: Listed): boolean => !isAdded && reason === undefined;
 
 /** Returns a test of whether an entry plays when its turn comes. A hidden song only does if it was picked, which the
  *  current one was, or if its list has nothing else.
  *  @param list its index is -1 if nothing is playing yet */
-export function playableIn<Entry extends Candidate>(
+export function playableIn<Entry extends Listed>(
   { entries, index }: EntryList<Entry>,
   { isAvailable = () => true, isHidden = () => false }: SkipRules<Entry>,
 ): EntryTest<Entry> {
@@ -71,7 +66,7 @@ export function previousIndex<Entry extends Listed>(
 }
 
 /** The index at which a list starts if the listener chose none. It is 0 if nothing can play. */
-export function firstIndex<Entry extends Candidate>(
+export function firstIndex<Entry extends Listed>(
   entries: readonly Entry[],
   rules: SkipRules<Entry>,
   { isShuffled = false } = {},

@@ -10,6 +10,7 @@ import type { EntryList, Listed } from '../music/queue-edits.ts';
 import { firstIndex, nextIndex, playableIn, previousIndex, type SkipRules } from './next.ts';
 
 type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
+type Insert = NonNullable<Update['insert']>;
 
 export interface ListContext<Entry extends Listed> {
   /** Makes the entry for a song's id. Undefined leaves the song out. */
@@ -18,6 +19,8 @@ export interface ListContext<Entry extends Listed> {
   readonly areOneBook: edits.BookTest<Entry>;
   /** Whether the list is shuffled before the update. */
   readonly isShuffled: boolean;
+  /** Whether it is a radio or a shuffle of the library, which has no end. */
+  readonly isEndless: boolean;
   /** The first songs of a radio or library shuffle that the update starts. */
   readonly first?: EntryList<Entry> | undefined;
   /** Default: nothing is skipped. */
@@ -26,7 +29,7 @@ export interface ListContext<Entry extends Listed> {
 
 /** @throws PeerError BAD_USAGE */
 function entriesOf<Entry extends Listed>(
-  { songs, entries: ids, firstEntry = edits.newEntryId(), isAdded = true }: NonNullable<Update['insert']>,
+  { songs, entries: ids, firstEntry = edits.newEntryId(), isAdded = true, place }: Insert,
   { entryOf, rules }: ListContext<Entry>,
 ): Entry[] {
   if (ids && (ids.length !== songs.length || new Set(ids).size !== ids.length))
@@ -34,8 +37,28 @@ function entriesOf<Entry extends Listed>(
 
   const entries = songs.flatMap((song, i) => entryOf(song, { id: ids?.[i] ?? firstEntry + i, isAdded }) ?? []);
   // Someone who adds nothing but hidden songs wants to hear them.
-  const isPicked = isAdded && (songs.length === 1 || entries.every((entry) => rules?.isHidden?.(entry)));
+  const areHidden = (): boolean => entries.every((entry) => rules?.isHidden?.(entry));
+  const isPicked = isAdded ? songs.length === 1 || areHidden() : place === 'last' && areHidden();
   return isPicked ? entries.map((entry) => ({ ...entry, isPicked })) : entries;
+}
+
+/** @throws PeerError BAD_USAGE */
+function withInserted<Entry extends Listed>(
+  list: EntryList<Entry>,
+  insert: Insert,
+  context: ListContext<Entry>,
+): EntryList<Entry> {
+  const { place = 'queue', after, isAdded = true } = insert;
+  if (place === 'next' || place === 'queue') return edits.inserted(list, entriesOf(insert, context), { place, after });
+  if (place === 'last' && context.isEndless) return withInserted(list, { ...insert, place: 'queue' }, context);
+
+  // Autoplay's upcoming songs go, because the list doesn't end here after all. It chooses again at the new end.
+  const entries = context.isEndless ? list.entries : list.entries.filter(({ reason }, i) => i <= list.index || !reason);
+  const songs = place === 'last' ? { firstEntry: edits.entryIdAfter(entries), ...insert, isAdded: false } : insert;
+  const longer = edits.inserted({ entries, index: list.index }, entriesOf(songs, context), { place: 'end', after });
+
+  const isRestOfList = place === 'end' && !isAdded && after === undefined;
+  return isRestOfList && context.isShuffled ? edits.withUpcomingShuffled(longer) : longer;
 }
 
 /** @throws PeerError BAD_USAGE */
@@ -116,12 +139,7 @@ export function updatedList<Entry extends Listed>(
   }
 
   if (update.clear) list = edits.cleared(list);
-  if (insert) {
-    const { place = 'queue', after, isAdded = true } = insert;
-    list = edits.inserted(list, entriesOf(insert, context), { place, after });
-    const isRestOfList = !isAdded && place === 'end' && after === undefined;
-    if (isRestOfList && context.isShuffled) list = edits.withUpcomingShuffled(list);
-  }
+  if (insert) list = withInserted(list, insert, context);
   if (move) list = edits.moved(list, move.entry, move.after);
   if (remove) list = withoutEntries(list, new Set(remove), context);
   if (shuffle !== context.isShuffled) list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);

@@ -47,12 +47,6 @@ export const withFeedback = (radio: Radio, { far = radio.far, skip }: NonNullabl
   isStale: true,
 });
 
-/** Drops the upcoming songs that autoplay added, which are those with a `reason`. A long list arrives in parts, and
- *  autoplay may have mistaken the end of the first part for the end of the queue. */
-function withoutAutoplayed({ entries, index, source }: Contents): List {
-  return { entries: isEndless(source) ? entries : entries.filter(({ reason }, i) => i <= index || !reason), index };
-}
-
 /** Counts the radio's removed songs as skipped, so that it doesn't choose them again. Unlike other feedback, this
  *  doesn't make it replace its other upcoming songs. */
 function afterRemoval(radio: Radio, { entries }: List, ids: ReadonlySet<number>): Radio {
@@ -99,13 +93,14 @@ export function editedContents(before: Contents, update: QueueUpdate, context: E
   // An unchanged list would keep its entries, which the owner's limit may be skipping.
   const needsNewEntries = isSent && songs && before.entries.some((entry) => rules?.isOutsideLimit(entry));
   const list = updatedList<QueueEntry>(
-    update.insert?.place === 'end' ? withoutAutoplayed(before) : before,
+    before,
     { ...(needsNewEntries && { firstEntry: newEntryId() }), ...update, shuffle },
     {
       entryOf: (song, listed) => entryOf(song as SongId, listed),
       songOf: ({ song }) => song,
       areOneBook: (a, b) => areOneBook(places?.recordingOf(a.song), places?.recordingOf(b.song)),
       isShuffled,
+      isEndless: isEndless(source),
       first,
       rules,
     },

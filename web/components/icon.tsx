@@ -32,6 +32,7 @@ const DRAWINGS = {
   shuffle: '<path d="M3 7h4l9 10h5M3 17h4l2.5-2.8M13.5 9.8 16 7h5M18.5 4.5 21 7l-2.5 2.5M18.5 14.5 21 17l-2.5 2.5"/>',
   repeat: '<path d="M4 11V7h15M16.5 4.5 19 7l-2.5 2.5M20 13v4H5M7.5 14.5 5 17l2.5 2.5"/>',
   queue: '<path d="M4 6h16M4 11h16M4 16h8"/><path fill="currentColor" d="M16 14v6l5-3z"/>',
+  playLast: '<path d="M4 6h16M4 11h16M12 17h8"/><path fill="currentColor" d="M4 15v5l4-2.5z"/>',
   playNext: '<path d="M12 7h8M4 13h16M4 18h16"/><path fill="currentColor" d="M4 4v5l4-2.5z"/>',
   volume: '<path d="M4 9.5v5h3.5L12 18.5v-13L7.5 9.5zM15.5 9a4.5 4.5 0 0 1 0 6M18 6.5a8 8 0 0 1 0 11"/>',
   muted: '<path d="M4 9.5v5h3.5L12 18.5v-13L7.5 9.5zM16 9.5l5 5M21 9.5l-5 5"/>',

@@ -24,6 +24,7 @@ export interface PlayOptions extends DataOptions, DeviceOptions {
   readonly shuffle?: boolean;
   readonly next?: boolean;
   readonly queue?: boolean;
+  readonly last?: boolean;
   readonly liked?: boolean;
   readonly album?: readonly string[];
   readonly artist?: readonly string[];
@@ -33,7 +34,7 @@ export interface PlayOptions extends DataOptions, DeviceOptions {
 export async function play(words: readonly string[], options: PlayOptions): Promise<void> {
   if (!checkPlayOptions(words, options)) return playWithoutSongs(options);
 
-  const place = options.next ? 'next' : options.queue ? 'queue' : undefined;
+  const place = (['next', 'queue', 'last'] as const).find((name) => options[name]);
   return options.playlist ? playPlaylist(options.playlist, { ...options, place }) : playSongs(words, options, place);
 }
 

@@ -31,8 +31,8 @@ export interface ListContext {
 }
 
 /** Whether an entry needs more than a page of songs can say about it. */
-const needsEdit = ({ isAdded, reason, isSent = false }: QueueEntry): boolean =>
-  isAdded || isSent || reason !== undefined;
+const needsEdit = ({ isAdded, reason, isPicked = false, isSent = false }: QueueEntry): boolean =>
+  isAdded || isPicked || isSent || reason !== undefined;
 
 /** Finds positions for the entries that have none. Undefined if the others are out of order, or leave no room. */
 function place(

@@ -49,7 +49,7 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
     t.match(await attempt('play', ...other, '--playlist', 'trip'), { code: 2, stderr: /--playlist can't be combined/ });
 });
 
-t.test('--next and --queue add to the queue that the person is using', async (t) => {
+t.test('--next, --queue and --last add to the queue that is playing', async (t) => {
   const house = await commandHouse(t);
   const { run, attempt } = house;
   const titles = async (): Promise<unknown> => (await queueOf(house)).entries?.map(({ song }) => song?.title);
@@ -65,9 +65,10 @@ t.test('--next and --queue add to the queue that the person is using', async (t)
   await run('play', '--playlist', 'trip', '--queue', ...anna);
   t.same(await titles(), ['Alpha', 'Delta', 'Beta', 'Gamma', 'Epsilon']);
 
-  const asBen = await attempt('play', 'beta', '--next', '--on', 'kitchen', '--profile', 'Ben');
-  t.match(asBen, { code: 4, stderr: /Ben has no queue on Kitchen/ });
-  t.has(await queueOf(house), { length: 5, index: 0, playing: true });
+  await run('play', 'alpha', '--last', ...anna);
+  await run('play', 'gamma', '--next', '--on', 'kitchen', '--profile', 'Ben');
+  t.same(await titles(), ['Alpha', 'Gamma', 'Delta', 'Beta', 'Gamma', 'Epsilon', 'Alpha']);
+  t.has(await queueOf(house), { length: 7, index: 0, playing: true });
 });
 
 t.test('--liked plays Liked Songs, and --shuffle alone the whole library', async (t) => {

@@ -27,6 +27,7 @@ export const marks = {
 export const songMenu = {
   playNext: 'Play next',
   addToQueue: 'Add to queue',
+  playLast: 'Play last',
   addToPlaylist: 'Add to playlist',
   goToAlbum: 'Go to album',
   goToArtist: 'Go to artist',

@@ -27,6 +27,7 @@ export const marks: Texts['marks'] = {
 export const songMenu: Texts['songMenu'] = {
   playNext: 'Reproducir a continuación',
   addToQueue: 'Añadir a la cola',
+  playLast: 'Reproducir al final',
   addToPlaylist: 'Añadir a una lista',
   goToAlbum: 'Ir al álbum',
   goToArtist: 'Ir al artista',

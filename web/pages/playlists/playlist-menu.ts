@@ -1,7 +1,7 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { api } from '../../api/client.ts';
-import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
+import { queueItems } from '../../widgets/song-list/song-menu.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { radio } from '../../locales/texts.ts';
@@ -66,13 +66,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
     ...(playlist.songs === 0
       ? []
       : ([
-          { icon: 'playNext', text: words.playNext, worksOffline: true, act: async () => playNext(await songs()) },
-          {
-            icon: 'addToQueue',
-            text: words.addToQueue,
-            worksOffline: true,
-            act: async () => addToQueue(await songs()),
-          },
+          ...queueItems(songs),
           {
             icon: 'radio',
             text: radio.fromIt,

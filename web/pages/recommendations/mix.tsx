@@ -6,7 +6,7 @@ import { isNotFound } from '../../api/client.ts';
 import { hasName, isGuest, profile } from '../../api/session.ts';
 import { isHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
-import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
+import { queueItems } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
@@ -40,11 +40,7 @@ const Basis = ({ mix, described }: MixJson) => (
 );
 
 export function mixMenu({ suggestions }: MixJson): MenuItem[] {
-  const songs = suggestions.map(({ song }) => song);
-  return [
-    { icon: 'playNext', text: songMenu.playNext, worksOffline: true, act: () => playNext(songs) },
-    { icon: 'addToQueue', text: songMenu.addToQueue, worksOffline: true, act: () => addToQueue(songs) },
-  ];
+  return queueItems(suggestions.map(({ song }) => song));
 }
 
 export function Mix() {

@@ -110,7 +110,7 @@ function leave(): void {
   });
 
   if (hasDownloads()) queue.value = withWholeList(queue.peek());
-  if (wasRemote || possible.some(({ insert }, i) => i < start && insert?.place === 'queue')) missed = undefined;
+  if (wasRemote || possible.some(({ insert }, i) => i < start && insert && insert.isAdded !== false)) missed = undefined;
   updates.forEach(record);
 }
 

@@ -57,7 +57,7 @@ export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, m
 }
 
 function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
-  const firstEntry = edits.newEntryId();
+  const firstEntry = place === 'last' ? edits.entryIdAfter(queue.peek().entries) : edits.newEntryId();
   const insert = { songs: songs.map(({ id }) => id), firstEntry, place };
   if (edit({ insert }, songs)) showToast(message, () => void removeEntries(songs.map((_, i) => firstEntry + i)));
 }

@@ -56,6 +56,7 @@ export function withUpdate(queue: Queue, update: Update, songs: readonly SongJso
     songOf: ({ song }) => song.id,
     areOneBook: (a, b) => areOneBook(recordingOfSong(a.song), recordingOfSong(b.song)),
     isShuffled,
+    isEndless: queue.source.isLibrary || queue.source.radio !== null,
   });
   return { ...queue, ...list };
 }

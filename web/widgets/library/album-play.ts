@@ -11,7 +11,7 @@ import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
 import { isLiked, toggleLike } from '../../state/library/marks.ts';
-import { addToPlaylist, addToQueue, correct, deleteItems, goToArtistItem, playNext } from '../song-list/song-menu.ts';
+import { addToPlaylist, correct, deleteItems, goToArtistItem, queueItems } from '../song-list/song-menu.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
@@ -49,10 +49,7 @@ export function playInItsBook(song: SongJson): Promise<void> | undefined {
 
 export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;
-  const everywhere: MenuItem[] = [
-    { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(tracks) },
-    { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(tracks) },
-  ];
+  const everywhere: MenuItem[] = queueItems(tracks);
   if (!isBook(tracks))
     everywhere.push({
       icon: 'radio',

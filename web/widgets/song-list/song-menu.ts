@@ -1,5 +1,6 @@
 // Actions for songs, in the menu of each song and of a selection.
 import type { SongJson } from '../../../lib/api/songs.ts';
+import type { InsertPlace } from '../../../lib/music/queue-edits.ts';
 import { songsToQueue } from '../../../lib/playback/next.ts';
 import { isGuest, session } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
@@ -14,7 +15,7 @@ import { copyLinkItem } from '../../state/copy-link.ts';
 import { runOrExplain } from '../../components/needs-computer.tsx';
 import { isSongOutOfReach } from '../../components/download-mark.tsx';
 
-function enqueue(songs: readonly SongJson[], where: 'next' | 'queue', message: (count: number) => string): void {
+function enqueue(songs: readonly SongJson[], where: InsertPlace, message: (count: number) => string): void {
   const playable = songsToQueue(songs, isHidden).songs.filter((song) => !isSongOutOfReach(song));
   if (playable.length === 0 && songs.length > 0) showToast(common.notDownloadedMore);
   else addSongs(playable, where, message(playable.length));
@@ -22,6 +23,18 @@ function enqueue(songs: readonly SongJson[], where: 'next' | 'queue', message: (
 
 export const playNext = (songs: readonly SongJson[]): void => enqueue(songs, 'next', words.isNext);
 export const addToQueue = (songs: readonly SongJson[]): void => enqueue(songs, 'queue', words.isInQueue);
+const playLast = (songs: readonly SongJson[]): void => enqueue(songs, 'last', words.isInQueue);
+
+/** The menu items that queue a whole list, such as an album. */
+export function queueItems(songs: readonly SongJson[] | (() => Promise<readonly SongJson[]>)): MenuItem[] {
+  const item = (icon: 'addToQueue' | 'playLast' | 'playNext', add: typeof playNext): MenuItem => ({
+    icon,
+    text: words[icon],
+    worksOffline: true,
+    act: () => (typeof songs === 'function' ? songs().then(add) : add(songs)),
+  });
+  return [item('playNext', playNext), item('addToQueue', addToQueue), item('playLast', playLast)];
+}
 
 const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
 const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));

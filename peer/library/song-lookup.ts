@@ -3,6 +3,7 @@ import type { SearchJson } from '../../lib/api/search.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { LazyList, type WithLazy } from '../../lib/collections/lazy-list.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
+import { withRetries } from '../../lib/music/plainer-query.ts';
 import { stationAsSong } from '../../lib/playback/station-id.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -68,7 +69,11 @@ export class SongLookup {
     const { catalog, members } = await this.#session();
     const library = await catalog.soFar();
     const only = this.#scope.listed && songsWithin(library, this.#scope.listed);
-    const { total, ids } = library.index.find(words, page, only);
+    const { total, ids } = withRetries(
+      words,
+      (wanted) => library.index.find(wanted, page, only),
+      (found) => found.total,
+    );
     return { total, songs: listSongs(ids, { catalog, isOnline: members.isOnline }, detail) };
   }
 

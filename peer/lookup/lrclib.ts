@@ -7,7 +7,7 @@ import { isAudiobookGenre } from '../../storage/library/audiobooks.ts';
 import { isVague, withoutGuests } from '../../storage/library/names.ts';
 import { type Lyrics, parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
 import { firstArtist } from '../user-data/playlists/files/artist-names.ts';
-import { plainTitle } from '../user-data/playlists/files/store-title.ts';
+import { plainTitle } from '../../lib/music/title-notes.ts';
 import type { LookupClient } from './client.ts';
 
 /** LRCLIB refuses longer durations. */

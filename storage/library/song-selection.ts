@@ -1,6 +1,7 @@
 // Some songs of the catalog, chosen step by step: those that match words, without those that somebody has hidden, and
 // so on. A selection takes one bit for each song.
 import type { SongId } from '../../lib/ids.ts';
+import { withRetries } from '../../lib/music/plainer-query.ts';
 import { SongSet } from './search/song-set.ts';
 import type { SongOrder, SongOrders } from './song-orders.ts';
 
@@ -13,7 +14,12 @@ export class SongSelection {
     this.#orders = orders;
     this.#songs = new SongSet(orders.end);
     if (words === '') this.#songs.addUntil(orders.end);
-    else orders.index.findAll(words, this.#songs);
+    else
+      withRetries(
+        words,
+        (wanted) => orders.index.findAll(wanted, this.#songs),
+        (count) => count,
+      );
   }
 
   only(ids: Iterable<SongId>): void {

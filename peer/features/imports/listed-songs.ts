@@ -3,7 +3,8 @@
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { LISTED_PER_ENTRY, type ListedEntry, slices } from '../../user-data/imports/entries.ts';
 import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
-import { isGenericTitle, isLiveAlbum, plainTitle } from '../../user-data/playlists/files/store-title.ts';
+import { isLiveAlbum, plainTitle } from '../../../lib/music/title-notes.ts';
+import { isGenericTitle } from '../../user-data/playlists/files/store-title.ts';
 import type { SavedItem } from '../../user-data/playlists/playlist-line.ts';
 import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { namesIn } from '../../user-data/playlists/files/artist-names.ts';
 import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
-import { isLiveAlbum } from '../../user-data/playlists/files/store-title.ts';
+import { isLiveAlbum } from '../../../lib/music/title-notes.ts';
 import { byText, type Release } from './releases.ts';
 
 /** An album name needs this many artists to count as a compilation. */

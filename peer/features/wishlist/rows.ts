@@ -9,7 +9,7 @@ import { remembering } from '../../../lib/collections/remembering.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { VARIOUS_ARTISTS, withoutGuests } from '../../../storage/library/names.ts';
 import { nameInIds } from '../../user-data/playlists/files/match-name.ts';
-import { plainTitle } from '../../user-data/playlists/files/store-title.ts';
+import { plainTitle } from '../../../lib/music/title-notes.ts';
 import { byText, plainer, type Release, type Song, songIn } from './releases.ts';
 
 interface Row {

@@ -2,7 +2,8 @@
 import { withoutEdition } from '../../../storage/library/names.ts';
 import { firstArtist } from '../../user-data/playlists/files/artist-names.ts';
 import { matchName } from '../../user-data/playlists/files/match-name.ts';
-import { isSingleOrEp, plainAlbum, plainTitle } from '../../user-data/playlists/files/store-title.ts';
+import { plainTitle } from '../../../lib/music/title-notes.ts';
+import { isSingleOrEp, plainAlbum } from '../../user-data/playlists/files/store-title.ts';
 import type { AlbumQuery, Track } from './album-query.ts';
 import type { Source } from './found-pictures.ts';
 import { type Asking, groupOf, type Release, searchReleases, tracksOf } from './musicbrainz.ts';

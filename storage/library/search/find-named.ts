@@ -1,12 +1,21 @@
 // Searches albums or artists as forgivingly as songs. The web app, music apps and commands all end up here.
+import { withRetries } from '../../../lib/music/plainer-query.ts';
 import { hasSpacing } from '../../../lib/music/spacings.ts';
 import type { Library } from '../library.ts';
 import { type Findable, matching } from '../matching.ts';
 import { albumKeywordsOf } from '../table/shared-tags.ts';
 import { respeller } from './respell.ts';
 
+/** A query that finds a song is meant as typed, so "Smooth (feat. Ann)" doesn't also list every album called Smooth. */
+export const findNamed = <T extends Findable>(things: readonly T[], query: string, library: Library): readonly T[] =>
+  withRetries(
+    query,
+    (words) => findForgivingly(things, words, library),
+    ({ length }) => length || Number(library.index.finds(query)),
+  );
+
 /** Finds exact matches, then those that differ by a space. Typos only count if nothing else matches. */
-export function findNamed<T extends Findable>(things: readonly T[], query: string, library: Library): readonly T[] {
+function findForgivingly<T extends Findable>(things: readonly T[], query: string, library: Library): readonly T[] {
   const find = (words: string): readonly T[] => matching(things, words, library.version);
 
   const asTyped = find(query);

@@ -104,7 +104,7 @@ export class SongIndex {
   };
   #version = 0;
   /** Albums and artists are searched right after the songs, and shouldn't repeat that search for `foundDespiteTypos`. */
-  #latest: { readonly words: string; readonly version: number; readonly despiteTypos: readonly number[] } | undefined;
+  #latest: { readonly words: string; readonly version: number; readonly total: number; readonly despiteTypos: readonly number[] } | undefined;
   /** The numbers of the songs that were put or deleted. */
   readonly changes = new ChangeLog<number>(this.#version);
 
@@ -189,16 +189,25 @@ export class SongIndex {
     );
     const songs = kept.drain();
     if (!only)
-      this.#latest = { words, version: this.#version, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
+      this.#latest = { words, version: this.#version, total: found, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
     return { ids: songs.slice(first, first + count).map((song) => this.#songs.idOf(song)), total: found };
   }
 
   /** The best few songs for words that may be misspelled. None if enough songs have the words as typed. */
   foundDespiteTypos(words: string): SongId[] {
-    const remembered = (): readonly number[] | undefined =>
-      this.#latest?.words === words && this.#latest.version === this.#version ? this.#latest.despiteTypos : undefined;
+    return this.#outcomeOf(words).despiteTypos.map((song) => this.#songs.idOf(song));
+  }
+
+  /** Whether `find` finds any song. This costs nothing right after a search for the same words. */
+  finds(words: string): boolean {
+    return this.#outcomeOf(words).total > 0;
+  }
+
+  #outcomeOf(words: string): { readonly total: number; readonly despiteTypos: readonly number[] } {
+    const remembered = () =>
+      this.#latest?.words === words && this.#latest.version === this.#version ? this.#latest : undefined;
     if (remembered() === undefined) this.find(words, { limit: 0 });
-    return (remembered() ?? []).map((song) => this.#songs.idOf(song));
+    return remembered() ?? { total: 0, despiteTypos: [] };
   }
 
   /** The words with a space more or less, as far as names of albums or artists are written that way. */
@@ -212,9 +221,9 @@ export class SongIndex {
     return terms.length > 0 && this.#rank(this.#match(terms, { typos: false }), { offer: () => undefined }) > 0;
   }
 
-  /** Adds to `found` all songs that `find` finds, by their numbers. */
-  findAll(words: string, found: SongSet): void {
-    this.#findBest(termsInOrder(words), () => ({ offer: (_key, song) => found.add(song) }));
+  /** Adds to `found` all songs that `find` finds, by their numbers. @returns how many they are */
+  findAll(words: string, found: SongSet): number {
+    return this.#findBest(termsInOrder(words), () => ({ offer: (_key, song) => found.add(song) })).found;
   }
 
   persist(archive: Archive): void {

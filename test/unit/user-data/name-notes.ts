@@ -1,6 +1,7 @@
 import t from 'tap';
 import { firstArtist } from '../../../peer/user-data/playlists/files/artist-names.ts';
-import { plainAlbum, plainTitle } from '../../../peer/user-data/playlists/files/store-title.ts';
+import { plainTitle } from '../../../lib/music/title-notes.ts';
+import { plainAlbum } from '../../../peer/user-data/playlists/files/store-title.ts';
 
 t.test('a plain title has no guests or editions', async (t) => {
   const notes = [

@@ -8,7 +8,8 @@ import { namesIn } from './artist-names.ts';
 import type { Credit } from '../../../../lib/music/credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
-import { isGenericTitle, isLiveAlbum, mainTitle, plainAlbum, plainTitle, readTitle } from './store-title.ts';
+import { isLiveAlbum, plainTitle } from '../../../../lib/music/title-notes.ts';
+import { isGenericTitle, mainTitle, plainAlbum, readTitle } from './store-title.ts';
 
 /** Lengths this close count as the same, because programs count the silence at both ends of a song differently. */
 const DIFFERENCE_SECONDS = 5;

@@ -2,6 +2,16 @@
 // nothing about the recording ("2011 Remaster"), and some do ("Live"). Unknown notes stay part of the name, so a remix
 // or a demo never matches the original. The results are only for comparing: derive no stored key from them.
 import { splitDisc } from '../../../../lib/music/names.ts';
+import {
+  DASH,
+  isEdit,
+  isEdition,
+  isTitleExtra,
+  NOTE,
+  RELEASE_NOTE,
+  WITHIN_NOTE,
+  withoutNotes,
+} from '../../../../lib/music/title-notes.ts';
 import { withoutEdition } from '../../../../storage/library/names.ts';
 import { matchName } from './match-name.ts';
 
@@ -17,32 +27,9 @@ export interface StoreTitle {
 
 /** Most titles have none of this, and need no further work. */
 const MAY_HAVE_NOTES = /[([]| [-–—] |\b(?:feat|ft|pt)/i;
-const NOTE = /[([]([^()[\]]*(?:\([^()]*\)[^()[\]]*)?)[)\]]/g;
-const DASH = / [-–—] /;
-const WITHIN_NOTE = / \/ |; | [-–—] /;
-
-/** A note that names guest artists. "With Me", "With Love" and the like are parts of a title. */
-const GUESTS = /^(?:feat|ft|featuring|duet with)\b|^with (?!(?:me|you|u|us|her|him|it|my|your|love|a|an)\b)/i;
 const TRAILING_GUESTS = /\s(?:feat|ft|featuring)\b\.?\s.*$/i;
-const FILM = /^from (?:["“]|.*\b(?:soundtrack|motion picture|film|series)\b)/i;
 const LIVE = /^(?:live(?:$| version$|,| (?:at|in|from|on|\d+)\b)|(?:ao vivo|en vivo|en directo)\b)/i;
 
-/** Tests whether a note has one of the `signs`, and otherwise only years and `fillers`. */
-function noteOf(signs: string, fillers: string): (note: string) => boolean {
-  const sign = new RegExp(`\\b(?:${signs})\\b`, 'i');
-  const word = `(?:${signs}|${fillers}|\\d{1,4}(?:st|nd|rd|th)?)`;
-  const others = new RegExp(`\\b${word}\\b|[\\s,.&"”'-]`, 'gi');
-  return (note) => sign.test(note) && note.replace(others, '') === '';
-}
-
-const EDITION_SIGNS =
-  're-?master(?:ed|izad[oa])?|explicit|bonus|deluxe|(?:album|lp) version|original (?:mix|version)|anniversary edition';
-const FILLERS = 'digital|digitally|version|edition|track|original|album|in|bit';
-const isEdition = noteOf(EDITION_SIGNS, FILLERS);
-const isEdit = noteOf('(?:radio|single|mono|stereo)(?: mix)?|edit|edited|clean', `${EDITION_SIGNS}|${FILLERS}`);
-const isTitleExtra = (note: string): boolean => GUESTS.test(note) || FILM.test(note) || isEdition(note);
-
-const RELEASE_NOTE = /^(?:e\.?p\.?|single|clean|(?:feat|ft|featuring)\b.*)$/i;
 const isAlbumExtra = (note: string): boolean =>
   RELEASE_NOTE.test(note) || isEdition(note) || withoutEdition(` (${note})`) === '';
 
@@ -71,26 +58,6 @@ export function readTitle(title: string): StoreTitle {
   const parts = [first, ...notes.map(unknownIn)].map((part) => part.replace(TRAILING_GUESTS, ''));
   return { name: matchName(withParts(parts.join(' '))), edit, live };
 }
-
-const ANY_NOTE = new RegExp(` ?${NOTE.source}|${DASH.source}((?:(?!${DASH.source}| ?[([]).)+)`, 'g');
-const REMASTER = '(?:digital(?:ly)? )?re-?master(?:ed|izad[oa])?(?: version| edition)?';
-/** One note that a dash divides, with its year on either side. */
-const SPLIT_REMASTER = new RegExp(`(?<=[-–—] |[([])(?:\\d{4} [-–—] ${REMASTER}|${REMASTER} [-–—] \\d{4})\\b`, 'gi');
-/** Guest artists outside brackets. After a number, "ft" means feet. */
-const UNBRACKETED_GUESTS = /\s(?:feat\.?|(?<!\d\s)ft\.?|featuring)\s.*?(?= [-–—] | ?[()[\]]|$)/i;
-
-function withoutNotes(name: string, isExtra: (note: string) => boolean): string {
-  const shorten = (whole: string, bracketed: string | undefined, dashed: string, at: number): string => {
-    const parts = (bracketed ?? dashed).split(WITHIN_NOTE);
-    const kept = parts.filter((part) => !isExtra(part.trim()));
-    if (at === 0 || kept.length === parts.length) return whole;
-    return kept.length === 0 ? '' : ` (${kept.join(' / ')})`;
-  };
-  return name.replace(SPLIT_REMASTER, 'Remaster').replace(ANY_NOTE, shorten);
-}
-
-/** A title in its own spelling, without guests and editions. "Live", "Radio Edit" and unknown notes stay. */
-export const plainTitle = (title: string): string => withoutNotes(title, isTitleExtra).replace(UNBRACKETED_GUESTS, '');
 
 /** An album's name in its own spelling, without its disc, guests, editions, "- EP" and "- Single". */
 export const plainAlbum = (album: string): string =>
@@ -130,9 +97,3 @@ const GENERIC = new RegExp(`^(?:${GENERIC_NAMES.join('|')})(?:(?:no|part)?(?:\\d
 
 /** Whether a title, such as "Intro" or "Skit #2", names a different song on each album. */
 export const isGenericTitle = (title: string): boolean => GENERIC.test(readTitle(title).name.replaceAll('#', ''));
-
-const LIVE_ALBUM =
-  /(?:^|[([]|[-:] )live(?:$|[)\]!:]| (?:at|in|from|on|\d+)\b)|\blive (?:at|in)\b| live!?$|\b(?:unplugged|in concert|ao vivo|en vivo)\b/i;
-
-/** Files of a concert often have plain titles, and only the album's name says what they are. */
-export const isLiveAlbum = (album: string): boolean => LIVE_ALBUM.test(album);

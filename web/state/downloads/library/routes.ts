@@ -7,6 +7,7 @@ import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import { decadeOf, decadesOf } from '../../../../lib/music/browsing.ts';
 import { letterOffsets } from '../../../../lib/music/letters.ts';
 import { splitDisc } from '../../../../lib/music/names.ts';
+import { withRetries } from '../../../../lib/music/plainer-query.ts';
 import { hasOnlyBooks, isStoredBook, unfinishedFirst } from './books.ts';
 import { storedFolder } from './folders.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
@@ -65,7 +66,12 @@ async function genreOf(call: Call, id = call.id) {
 async function songList({ library, listener, query }: CallOf<'GET /api/songs'>): Promise<SongJson[] | undefined> {
   if (query.only !== undefined && query.only !== 'loved') return undefined;
   const songs = query.only ? likedSongs(library, await listener()) : [...library.songs.values()];
-  return sortedSongs(songs.filter(songMatcher(query.q)), query.order, query.descending);
+  const found = withRetries(
+    query.q ?? '',
+    (words) => songs.filter(songMatcher(words)),
+    ({ length }) => length,
+  );
+  return sortedSongs(found, query.order, query.descending);
 }
 
 const handlers: Handlers = {
@@ -168,8 +174,8 @@ const handlers: Handlers = {
 
   'GET /api/search': async (call) => {
     const { library, query } = call;
-    const { q = '' } = query;
-    const songs = foundSongs([...library.songs.values()], q);
+    const search = (words: string) => ({ q: words, songs: foundSongs([...library.songs.values()], words) });
+    const { q, songs } = withRetries(query.q ?? '', search, (found) => found.songs.length);
     return {
       total: songs.length,
       songs: pageOf(songs, query),

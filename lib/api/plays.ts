@@ -65,7 +65,7 @@ const RecentSchema = object(
   {
     firstPlayedAtMs: { ...nullable(time), description: 'Time of the earliest play; null if there is none' },
     songs: array(object({ song: SongSchema, playedAtMs: time }), {
-      description: 'Each song once, with its latest play',
+      description: 'Each song once, with its latest play, unless `everyPlay` is set',
     }),
     albums: array(AlbumSchema),
   },
@@ -206,7 +206,10 @@ export const playRoutes = {
     summary: 'List the songs and albums that a profile has played, most recent first',
     audience: 'listener',
     scope: 'chosen',
-    query: input({ profile }, { limit, library: recentLibrary }),
+    query: input(
+      { profile },
+      { limit, library: recentLibrary, everyPlay: { ...flag, description: 'Whether to list a song for each play' } },
+    ),
     response: RecentSchema,
   },
   'GET /api/history/top': {

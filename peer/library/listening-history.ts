@@ -69,6 +69,25 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   };
 }
 
+/** Lists a song once for each play, so that playing it again doesn't erase when it was heard before. */
+export function latestPlays(plays: TimesOfSongs, options: ListOptions): RecentJson['songs'] {
+  const { library, limit, scope } = options;
+  const all: RecentJson['songs'][number][] = [];
+
+  // The latest plays are all of the songs that were played last.
+  let songs = 0;
+  for (const { thing: id } of latestFirst(plays)) {
+    const track = songWithin(library, scope.listed, library.recordings.trackOf(id));
+    const song = track && toSongJson(track, options);
+    if (!song) continue;
+
+    for (const at of plays.get(id)?.slice(-limit) ?? []) if (at >= UNDATED_BEFORE) all.push({ song, playedAtMs: at });
+    songs += 1;
+    if (songs === limit) break;
+  }
+  return all.sort((a, b) => b.playedAtMs - a.playedAtMs).slice(0, limit);
+}
+
 function highest<T extends Album | Artist>(counts: ReadonlyMap<T, number>, limit: number): readonly Scored<T>[] {
   const ranking = new Ranking<T>({ limit, idOf: ({ id }) => id, isListed: ({ isEmpty }) => !isEmpty });
   counts.forEach((plays, thing) => ranking.offer(thing, plays));

@@ -48,7 +48,7 @@ appTest('Liked Songs and listening history', async (t, watch) => {
 
   await t.test('the history shows recent songs and the top lists of a year, until it is cleared', async (t) => {
     await open('Show history');
-    await lists(['Low Tide', 'Blue Plates', 'Kettle']);
+    await lists(['Low Tide', 'Blue Plates', 'Kettle', 'Kettle']);
     await open('Most played');
     await page.getByLabel('Period').selectOption(String(lastYear));
     await lists(['Kettle', 'Blue Plates']);

@@ -58,6 +58,19 @@ t.test("recently played lists a person's own songs and albums once each, latest 
   t.same([one.songs.length, one.albums.length], [1, 1]);
 });
 
+t.test('the history can list every play with its time', async (t) => {
+  const { songs: plays } = await ask('/api/history/recent?profile=Anna&everyPlay=true&limit=4');
+  t.same(
+    plays.map(({ song, playedAtMs }: any) => [song.title, playedAtMs]),
+    [
+      ['Ding', APRIL + 1],
+      ['Low Tide', APRIL],
+      ['Driftwood', MARCH + 2],
+      ['Low Tide', MARCH + 1],
+    ],
+  );
+});
+
 t.test('the top lists count the plays from the start of a period up to its end', async (t) => {
   const top = await ask(`/api/history/top?profile=Anna&from=${MARCH}&to=${APRIL}`);
   t.equal(top.plays, 3);

@@ -257,3 +257,18 @@ t.test('a notice comes once, whichever machine answers, and tells nothing of wha
   t.same(troubles(2 * day), []);
   t.same(troubles(2 * day + 1, folder), ['folder'], 'it happened again');
 });
+
+t.test('a break splits plays, also when an app reports them late, and several songs can be opened', async (t) => {
+  speaks('en');
+  const { entriesOf } = await webModule('widgets/log/entries.ts');
+  const NOON = 200_000;
+  const plays = [NOON, NOON + 200, NOON - 60_000, NOON + 400, NOON + 9_000].map((seconds) =>
+    event('play', { ...song(`At ${seconds}`), ...ANNA, at: at(seconds) }),
+  );
+  const entries = entriesOf(plays.toReversed());
+  t.strictSame(
+    entries.map(({ atMs }: { readonly atMs: number }) => atMs / 1_000 - NOON),
+    [9_000, 400, -60_000, 200],
+  );
+  t.strictSame(entries.at(-1).sentence.parts.what.plays, [plays[1], plays[0]]);
+});

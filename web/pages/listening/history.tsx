@@ -6,7 +6,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { timeOrDay } from '../../locales/format.ts';
+import { day, timeOrDate } from '../../locales/format.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import './history.css';
 import { MostPlayed } from './most-played.tsx';
@@ -19,7 +19,11 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
     <SongList
       songs={songs.map(({ song, playedAtMs }) => ({ ...song, playedAtMs }))}
       source={{ name: words.recent, href: '/history' }}
-      more={({ playedAtMs }) => <span class="history-note soft small number">{timeOrDay(playedAtMs)}</span>}
+      more={({ playedAtMs }) => <span class="history-note soft small number">{timeOrDate(playedAtMs)}</span>}
+      heading={({ playedAtMs }, i) => {
+        const later = songs[i - 1];
+        return later && day(later.playedAtMs) === day(playedAtMs) ? undefined : day(playedAtMs);
+      }}
     />
     {songs.length === RECENT_SONGS && <p class="history-end soft small">{words.latest(RECENT_SONGS)}</p>}
   </section>
@@ -27,7 +31,7 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
 
 function Content({ isTop }: { readonly isTop: boolean }) {
   // The top lists only need the times of the first and last play.
-  const query = { profile: profile.value, limit: isTop ? 1 : RECENT_SONGS };
+  const query = { profile: profile.value, limit: isTop ? 1 : RECENT_SONGS, everyPlay: true };
   const { value, error } = useQuery('GET /api/history/recent', { query }, ['catalog', 'ownPlays']).value;
   if (value === undefined) return error === undefined ? <div aria-busy="true" /> : <LoadError error={error} />;
   if (value.firstPlayedAtMs === null) return <EmptyState title={words.none} text={words.noneMore} />;

@@ -25,6 +25,13 @@ const COMMAND_MS = 2_000;
 
 const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at));
 
+/** Plays that are further apart were heard on two occasions. Few songs or movements are as long. */
+const BREAK_MS = 45 * 60_000;
+
+/** Neighbours in the log may be days apart, in either direction, because apps report offline plays late. */
+const isAfterBreak = ({ event }: Read, neighbour: Read): boolean =>
+  event.kind === 'play' && Math.abs(timeOf(event) - timeOf(neighbour.event)) > BREAK_MS;
+
 /** Pairs each event with the previous one about the same thing. Playlists and their songs keep their creation time
  *  forever, and imports bring old times too. So an old time doesn't prove an edit, and isn't the event's time either.
  *  @param events the latest first */
@@ -64,7 +71,7 @@ export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<str
     if (values === undefined) continue;
     const together = JSON.stringify(values);
     const last = groups.at(-1);
-    if (last?.together === together) last.group.push(read);
+    if (last?.together === together && !isAfterBreak(read, last.group.at(-1) ?? read)) last.group.push(read);
     else groups.push({ together, group: [read] });
   }
   return groups.map(({ group }) => entryOf(group));

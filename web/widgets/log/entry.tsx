@@ -1,14 +1,24 @@
 // An entry in the event log.
 import type { VNode } from 'preact';
+import type { EventJson } from '../../../lib/api/log.ts';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
 import { day, timeOrDate } from '../../locales/format.ts';
 import './entry.css';
 import type { Part, Sentence } from './sentence.ts';
-import type { Entry } from './entries.ts';
+import { entriesOf, type Entry } from './entries.ts';
 
 const Name = ({ part }: { readonly part: Part }): VNode => {
-  if ('text' in part) return <Told sentence={part} />;
+  if ('text' in part) {
+    const { text, plays } = part;
+    if (!plays) return <Told sentence={part} />;
+    return (
+      <button type="button" aria-haspopup="dialog" onClick={() => openSheet(<Plays title={text} plays={plays} />)}>
+        {text}
+      </button>
+    );
+  }
   return part.href === undefined ? (
     <b dir="auto">{part.name}</b>
   ) : (
@@ -38,6 +48,20 @@ const When = ({ atMs }: { readonly atMs: number | undefined }) => {
     </time>
   );
 };
+
+const Plays = ({ title, plays }: { readonly title: string; readonly plays: readonly EventJson[] }): VNode => (
+  <Sheet title={title} onClose={closeSheet} worksOffline>
+    <ul onClick={({ target }) => (target as Element).closest('a') && closeSheet()}>
+      {plays
+        .flatMap((play) => entriesOf([play]))
+        .map((entry) => (
+          <li key={entry.place} class="entry">
+            <EntryLine entry={entry} />
+          </li>
+        ))}
+    </ul>
+  </Sheet>
+);
 
 export const EntryLine = ({ entry: { atMs, person, icon, sentence } }: { readonly entry: Entry }) => (
   <>

@@ -9,6 +9,8 @@ import { PARTY_PROFILE } from '../../../lib/typed-names.ts';
 export interface Sentence {
   readonly text: string;
   readonly parts: Readonly<Record<string, Part>>;
+  /** The plays that the text stands for, which it opens. */
+  readonly plays?: readonly EventJson[] | undefined;
 }
 
 /** A name, with the page that it leads to; or a text with names of its own. */
@@ -69,7 +71,7 @@ export function songsIn(group: Group): Part {
   const href = albumId === undefined ? undefined : `/albums/${albumId}`;
   const count = new Set(events.map((event) => textIn(event, 'song') ?? event.key)).size;
   if (count === 1) return nameOr(song, words.aSong, href);
-  const songs = say(common.songs(count));
+  const songs = { ...say(common.songs(count)), plays: group[0].event.kind === 'play' ? events : undefined };
   const isAlbum = album !== '' && isSame(events.map((event) => event.names?.['albumId']));
   return isAlbum ? say(words.ofAlbum, { songs, album: { name: album, href } }) : songs;
 }

@@ -1,9 +1,9 @@
 // Composers and their songs.
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, id, libraryId, text } from './fields.ts';
+import { albumId, count, id, libraryId, text } from './fields.ts';
 import { TrackSchema } from './library.ts';
 import type { Routes } from './route.ts';
-import { array, type Infer, input, integer, nullable, object, string } from './schema.ts';
+import { array, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 
 const composerId = string({ pattern: '^co-[0-9a-f]{32}$' });
 
@@ -14,6 +14,23 @@ const ComposerSchema = object({
   cover: { ...nullable(id), description: 'The cover of one of their songs; null if none has one' },
 });
 export type ComposerJson = Infer<typeof ComposerSchema>;
+
+const WorkSchema = object({
+  name: text,
+  recordings: array(
+    object({
+      albumId,
+      album: text,
+      artist: { ...text, description: 'The performers of its first movement' },
+      year: count,
+      cover: nullable(id),
+      durationMs: count,
+      songs: array(id, { description: 'Its movements, in order' }),
+    }),
+    { description: 'The oldest album first' },
+  ),
+});
+export type WorkJson = Infer<typeof WorkSchema>;
 
 const libraryAndPage = (maximum: number) => ({
   library: libraryId,
@@ -40,7 +57,17 @@ export const composerRoutes = {
     audience: 'listener',
     scope: 'chosen',
     params: input({ id: composerId }),
-    query: input({}, libraryAndPage(HTTP_PAGE_SONGS_MAX)),
-    response: object({ composer: ComposerSchema, songs: array(TrackSchema) }),
+    query: input(
+      {},
+      {
+        works: { ...flag, description: 'Whether to add all their works, by name' },
+        otherSongs: { ...flag, description: 'Whether to list only the songs that are part of no work' },
+        ...libraryAndPage(HTTP_PAGE_SONGS_MAX),
+      },
+    ),
+    response: object(
+      { composer: ComposerSchema, total: count, songs: array(TrackSchema) },
+      { works: array(WorkSchema) },
+    ),
   },
 } as const satisfies Routes;

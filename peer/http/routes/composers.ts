@@ -2,6 +2,7 @@
 import type { ComposerJson, composerRoutes } from '../../../lib/api/composers.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { matching } from '../../../storage/library/matching.ts';
+import { worksAmong } from '../../library/composer-works.ts';
 import { type Composer, composersOf, coverOf, songsBy } from '../../library/composers.ts';
 import type { Handlers } from '../route.ts';
 import { found } from '../shared.ts';
@@ -33,7 +34,14 @@ export const composerHandlers: Handlers<typeof composerRoutes> = {
     const composers = await composersOf(library, scope.listed);
     const composer = found(composers.find(({ id }) => id === params.id) ?? null, 'composer');
 
-    const songs = songsBy(composer, library).slice(offset, offset + limit);
-    return { composer: toComposerJson(composer, library), songs: scope.library.tracksOf(songs) };
+    const all = songsBy(composer, library);
+    const grouped = query.works || query.otherSongs ? worksAmong(all) : undefined;
+    const songs = grouped && query.otherSongs ? grouped.otherSongs : all;
+    return {
+      composer: toComposerJson(composer, library),
+      total: songs.length,
+      songs: scope.library.tracksOf(songs.slice(offset, offset + limit)),
+      ...(grouped && query.works && { works: grouped.works }),
+    };
   },
 };

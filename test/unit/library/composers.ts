@@ -2,6 +2,7 @@
 import t from 'tap';
 import { decadesOf } from '../../../lib/music/browsing.ts';
 import { BOOKS, MUSIC } from '../../../lib/music/libraries.ts';
+import { worksAmong } from '../../../peer/library/composer-works.ts';
 import { composersOf, songsBy } from '../../../peer/library/composers.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
@@ -47,6 +48,30 @@ t.test('the composers include what changed while they were being collected', asy
   const collecting = listed(library);
   putFiles(library, audioNamed('Song 0'), [by('Song 0', ['Bea'])]);
   t.strictSame(await collecting, ['Bea: Song 0']);
+});
+
+t.test('works are listed by number, each with its recordings, and other songs apart', async (t) => {
+  const recording = (work: string, album: string, year: number, first: number) =>
+    [0, 1].map((i) => by(`${album} ${first + i}`, ['Abel'], { works: [work], album, year, track: first + i }));
+  const library = libraryWith([
+    ...recording('Sonata No. 10', 'Late', 1990, 1),
+    ...recording('SONATA no 9', 'Late', 1990, 3),
+    ...recording('Sonata No. 9', 'Early', 1970, 1),
+    by('Encore', ['Abel'], { album: 'Late', year: 1990, track: 5 }),
+  ]);
+  const songs = (await composersOf(library, undefined)).flatMap((one) => songsBy(one, library));
+  const { works, otherSongs } = worksAmong(songs);
+  t.strictSame(
+    works.map(({ name, recordings }) => [name, ...recordings.map((one) => `${one.album}: ${one.songs.length}`)]),
+    [
+      ['Sonata No. 9', 'Early: 2', 'Late: 2'],
+      ['Sonata No. 10', 'Late: 2'],
+    ],
+  );
+  t.strictSame(
+    otherSongs.map(({ title }) => title),
+    ['Encore'],
+  );
 });
 
 t.test('a library lists only its own composers', async (t) => {

@@ -3,7 +3,7 @@ import t from 'tap';
 import { letterOffsets } from '../../../lib/music/letters.ts';
 import { webModules } from '../../fixtures/parts/web-module.ts';
 
-const { decadeIn, isSingleOrEp, routeFor, StoredLibrary } = await webModules(
+const { decadeIn, kindOf, routeFor, StoredLibrary } = await webModules(
   'pages/songs/decade-words.ts',
   'pages/library/releases.ts',
   'state/downloads/library/routes.ts',
@@ -19,9 +19,18 @@ t.test('a decade is recognised in English and Spanish, but a bare number is not 
 
 t.test('a release type decides what is a single or EP, and otherwise the songs and the length do', async (t) => {
   const isShort = (songs: number, minutes: number, ...releaseTypes: string[]): boolean =>
-    isSingleOrEp({ songs, durationMs: minutes * 60_000, releaseTypes });
+    kindOf({ name: 'Reeds', songs, durationMs: minutes * 60_000, releaseTypes }) === 'singles';
   t.strictSame([isShort(6, 29), isShort(9, 50, 'EP'), isShort(2, 8, 'live')], [true, true, true]);
   t.strictSame([isShort(7, 20), isShort(2, 30), isShort(2, 8, 'album', 'live')], [false, false, false]);
+});
+
+t.test('live albums and compilations are known by their type, and an untyped concert by its name', async (t) => {
+  const kind = (name: string, ...releaseTypes: string[]): string => kindOf({ name, songs: 12, releaseTypes });
+  t.strictSame(
+    [kind('Vienna', 'album', 'Live'), kind('Live at Vienna'), kind('Hits', 'compilation')],
+    ['live', 'live', 'compilations'],
+  );
+  t.strictSame([kind('Long Live', 'album'), kind('Live Wires')], ['albums', 'albums']);
 });
 
 t.test('each letter is listed once, and a missing name has none', async (t) => {

@@ -8,6 +8,7 @@ export const browse = {
   decades: 'Decades',
   composers: 'Composers',
   filterComposers: 'Filter composers',
+  filterWorks: 'Filter works',
   noDecades: 'No decades yet',
   noComposers: 'No composers yet',
   fromTags: 'They are read from the tags in your music files.',

@@ -79,6 +79,8 @@ export const artistPage = {
   loved: (songs: number): string => `Liked (${songs})`,
   allSongs: (songs: number): string => `Show all ${common.songs(songs)}`,
   singles: 'Singles and EPs',
+  live: 'Live albums',
+  compilations: 'Compilations',
   appearsOn: 'Appears on',
   gone: 'Artist not found',
   goneMore: 'Their songs may have been removed from your library.',

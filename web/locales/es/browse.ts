@@ -8,6 +8,7 @@ export const browse: Texts['browse'] = {
   decades: 'Décadas',
   composers: 'Compositores',
   filterComposers: 'Filtrar compositores',
+  filterWorks: 'Filtrar obras',
   noDecades: 'Aún no hay décadas',
   noComposers: 'Aún no hay compositores',
   fromTags: 'Se leen de las etiquetas de tus archivos de música.',

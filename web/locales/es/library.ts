@@ -76,6 +76,8 @@ export const artistPage: Texts['artistPage'] = {
   loved: (songs) => `Te gustan (${songs})`,
   allSongs: (songs) => `Ver las ${common.songs(songs)}`,
   singles: 'Sencillos y EP',
+  live: 'Álbumes en directo',
+  compilations: 'Recopilatorios',
   appearsOn: 'Aparece en',
   gone: 'Artista no encontrado',
   goneMore: 'Puede que sus canciones ya no estén en tu biblioteca.',

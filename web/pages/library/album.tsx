@@ -1,9 +1,7 @@
 // The album page.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
-import { ownDiscTitle } from '../../../lib/music/disc-title.ts';
-import { worksOf } from '../../../lib/music/works.ts';
+import type { AlbumJson, AlbumPageJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
@@ -12,11 +10,11 @@ import { Cover } from '../../components/cover.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
-import { progressIn, toRecording } from '../../state/player/bookmarks.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { albumPage as words, books, lookup } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { AlbumBy, AlbumFacts, extentOf } from './album-facts.tsx';
+import { AlbumSongs } from './album-songs.tsx';
 import { Book } from './book.tsx';
 import { SeriesShelf, useSeries } from './book-series.tsx';
 import { finishedItems } from './finished-item.ts';
@@ -27,8 +25,6 @@ import { hideItem } from '../../widgets/library/hide-item.ts';
 import './album.css';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
-import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
@@ -69,41 +65,8 @@ function Music({ album, tracks }: AlbumPageJson) {
         <PlayButtons source={source} play={play} />
         <Buttons album={album} tracks={tracks} />
       </div>
-      <Songs album={album} tracks={tracks} />
+      <AlbumSongs album={album} tracks={tracks} />
     </>
-  );
-}
-
-const discOf = (track: TrackJson | undefined): number => Math.max(track?.disc ?? 1, 1);
-
-function TimeLeft({ song }: { readonly song: TrackJson }) {
-  const heardMs = progressIn([song]).resumeMsOf(toRecording(song));
-  if (heardMs === 0) return null;
-  return <span class="soft small">{words.minutesLeft(Math.ceil((song.durationMs - heardMs) / 60_000))}</span>;
-}
-
-function Songs({ album, tracks }: AlbumPageJson) {
-  const hasDiscs = tracks.some((track) => discOf(track) !== discOf(tracks[0]));
-  const works = worksOf(tracks);
-  const titleOf = (disc: number): string => ownDiscTitle(album.discTitles?.find((one) => one.disc === disc)?.title);
-  const heading = (track: TrackJson, index: number): string | undefined => {
-    const startsDisc = hasDiscs && (index === 0 || discOf(tracks[index - 1]) !== discOf(track));
-    if (startsDisc)
-      return [...new Set([words.disc(discOf(track)), titleOf(discOf(track)), works[index]])]
-        .filter(Boolean)
-        .join(' · ');
-    return works[index] === (works[index - 1] ?? '') ? undefined : works[index] || words.otherPieces;
-  };
-  return (
-    <SongList
-      songs={tracks}
-      source={sourceOf(album)}
-      detail={(song) => song.artist !== album.artist && <ArtistLinks song={song} />}
-      more={(song) => <TimeLeft song={song} />}
-      {...((hasDiscs || works.some(Boolean)) && { heading })}
-      isNumbered
-      hasHeadings
-    />
   );
 }
 

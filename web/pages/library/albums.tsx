@@ -10,14 +10,24 @@ import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
+import { chosenLibrary } from '../../api/chosen-library.ts';
+import { withQuery } from '../../components/navigate.ts';
+import { albumByAlbum } from '../../state/library/album-list.ts';
+import { chosenComputer } from '../../state/library/computer-filter.ts';
+import { playWhenLoaded } from '../../state/player/player.ts';
+import { useDownloadedOnly } from '../../widgets/layout/places.ts';
+import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { useAlbumFilters } from './album-filters.tsx';
-import { type Choice, useChoice, useChosen } from './choice.ts';
+import { type Choice, firstOf, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { sortOption, useListsDownloads } from '../../widgets/library/filters.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played', 'random'] as const;
+
+/** Play looks at more albums than it queues, because some may be hidden. */
+const CONSIDERED_ALBUMS = 200;
 
 const SEED = 'albums-seed';
 const SEEDS = 2 ** 31;
@@ -67,6 +77,13 @@ export function Albums() {
   } as const;
   const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, choice.only);
 
+  // The address tells this list from the others, so that Play only resumes the albums that the page shows.
+  const view = [order, query.seed, chosenLibrary.value?.id, chosenComputer.value, useDownloadedOnly() || ''].join('.');
+  const href = withQuery('/albums', { q: choice.q, only: choice.only, genre, decade: decade?.toString(), view });
+  const source = { name: common.albumsPage, href };
+  const play = (): Promise<void> =>
+    playWhenLoaded(firstOf(chosen.items, CONSIDERED_ALBUMS).then((albums) => albumByAlbum(albums, source)));
+
   return (
     <ListPage
       {...chosen}
@@ -86,6 +103,7 @@ export function Albums() {
       orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => sortBy(one)))}
     >
       {isRandom && <IconButton icon="shuffle" label={browse.reshuffle} onClick={drawOrder} />}
+      <PlayButton source={source} disabled={chosen.items.total.value === 0} play={play} isInRow />
     </ListPage>
   );
 }

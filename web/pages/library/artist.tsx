@@ -30,7 +30,7 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
 import { profile } from '../../api/session.ts';
 import { ArtistPicture, coverOf } from '../../widgets/library/artist-tile.tsx';
-import { isSingleOrEp } from './releases.ts';
+import { kindOf, type ReleaseKind } from './releases.ts';
 import { groupedBySeries } from '../../../lib/music/series-order.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { headingClass } from '../../components/names.ts';
@@ -183,8 +183,10 @@ export function Artist() {
 
   // Music is listed newest first, and books in the order in which they are read.
   const listed = isAuthor ? albums : albums.toReversed().sort((a, b) => b.year - a.year);
-  const singles = listed.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
-  const longer = listed.filter((album) => !singles.includes(album) && !album.series);
+  const ofKind = (kind: ReleaseKind): AlbumJson[] =>
+    listed.filter((album) => !album.series && kind === (onlyBooks([album]).length > 0 ? 'albums' : kindOf(album)));
+  const singles = ofKind('singles');
+  const longer = ofKind('albums');
   const series = groupedBySeries(albums.filter((album) => album.series));
   const booksTitle = series.length > 0 ? books.otherBooks : common.booksPage;
 
@@ -228,7 +230,10 @@ export function Artist() {
           title={isAuthor ? booksTitle : common.albumsPage}
         />
       )}
-      {singles.length > 0 && <ByYear artist={artist} albums={singles} title={words.singles} />}
+      {(['singles', 'live', 'compilations'] as const).map(
+        (kind) =>
+          ofKind(kind).length > 0 && <ByYear key={kind} artist={artist} albums={ofKind(kind)} title={words[kind]} />,
+      )}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}
       {songs.length > 0 && (
         <Songs

@@ -6,6 +6,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { api, askDownloads, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
 import { allOf, type Items } from '../../components/lists/long-tiles.tsx';
 import { withQuery } from '../../components/navigate.ts';
+import { Pages } from '../../components/lists/pages.ts';
 import { usePages } from '../../components/lists/use-pages.ts';
 import { isLiked } from '../../state/library/marks.ts';
 import { useEffect, useState } from 'preact/hooks';
@@ -39,6 +40,12 @@ export interface Chosen<T> {
   readonly letters?: readonly LetterOffset[] | undefined;
   /** Why nothing came. */
   readonly error?: Error | undefined;
+}
+
+/** The first items of a list, even if it is scrolled far down and has dropped them. */
+export async function firstOf<T>(items: Items<T>, count: number): Promise<readonly T[]> {
+  if (items instanceof Pages) return (items as Pages<T>).slice(0, count);
+  return Array.from({ length: count }, (_, i) => items.at(i)).filter((item) => item !== undefined);
 }
 
 /** The most that one response holds. */

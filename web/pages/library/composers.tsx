@@ -10,14 +10,17 @@ import { Tile } from '../../components/lists/tile.tsx';
 import { usePages } from '../../components/lists/use-pages.ts';
 import { headingClass } from '../../components/names.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
-import { artistPage, browse as words } from '../../locales/later-texts.ts';
+import { albumPage, artistPage, browse as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { type LoadSongs, playAll } from '../../state/library/paged-songs.ts';
-import { inLibrary } from '../../api/chosen-library.ts';
+import { EVERY_LIBRARY, inLibrary } from '../../api/chosen-library.ts';
+import { useAllLibraries } from '../../state/library/all-libraries.ts';
+import { filteredSource } from '../../state/player/filtered-source.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { PagedSongList } from '../../widgets/song-list/paged-song-list.tsx';
 import { useChoice } from './choice.ts';
 import { notInLibrary } from './not-in-library.ts';
+import { Works } from './works.tsx';
 
 export function Composers(): VNode {
   const [{ q }, choose] = useChoice();
@@ -57,8 +60,9 @@ export function Composers(): VNode {
 
 export function Composer(): VNode {
   const { id = '' } = useRoute().params;
-  const input = { params: { id }, query: inLibrary({ limit: 1 }) };
-  const { value, error } = useQuery('GET /api/composers/:id', input).value;
+  const input = { params: { id }, query: inLibrary(useAllLibraries() ? EVERY_LIBRARY : {}) };
+  const query = { ...input.query, works: true, otherSongs: true, limit: 1 };
+  const { value, error } = useQuery('GET /api/composers/:id', { ...input, query }).value;
   if (error && (!value || isNotFound(error))) {
     const texts = { title: words.composerGone, text: artistPage.goneMore, others: words.composers };
     return <NotFound error={error} href="/composers" {...texts} {...notInLibrary(input.query)} />;
@@ -66,10 +70,10 @@ export function Composer(): VNode {
   if (!value) return <div aria-busy="true" />;
 
   const source = { name: value.composer.name, href: `/composers/${id}` };
-  const load: LoadSongs = async (page) => {
-    const { composer, songs } = await api('GET /api/composers/:id', { ...input, query: { ...input.query, ...page } });
-    return { total: composer.songs, songs };
-  };
+  const { works = [] } = value;
+  const load: LoadSongs = (page) => api('GET /api/composers/:id', { ...input, query: { ...input.query, ...page } });
+  const loadOthers: LoadSongs = (page) =>
+    api('GET /api/composers/:id', { ...input, query: { ...input.query, ...page, otherSongs: true } });
   return (
     <>
       <h1 class={`huge ${headingClass(source.name)}`} dir="auto">
@@ -79,7 +83,16 @@ export function Composer(): VNode {
         <PlayButtons source={source} play={(isShuffled) => playAll(load, source, isShuffled)} />
         <span class="soft">{common.songs(value.composer.songs)}</span>
       </div>
-      <PagedSongList key={id} question={urlOf('GET /api/composers/:id', input)} load={load} source={source} />
+      {works.length > 0 && <Works key={`works ${id}`} works={works} />}
+      {works.length > 0 && value.total > 0 && <h2 class="other-pieces">{albumPage.otherPieces}</h2>}
+      {value.total > 0 && (
+        <PagedSongList
+          key={id}
+          question={urlOf('GET /api/composers/:id', input)}
+          load={loadOthers}
+          source={filteredSource(source, works.length > 0 ? 'other' : undefined)}
+        />
+      )}
     </>
   );
 }

@@ -22,6 +22,7 @@ import { readBy, withVersion } from '../../components/names.ts';
 import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
+import { ComposerResults, useFoundComposers } from './found-composers.tsx';
 import { NameResults } from './found-names.tsx';
 import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
 import { withQuery } from '../../components/navigate.ts';
@@ -71,6 +72,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
   const { songs, albums = [], artists = [], genres = [], total } = found;
   const source = { name: words.source, href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best?.href !== `/artists/${id}`);
+  const composers = useFoundComposers(found, query);
 
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -87,10 +89,11 @@ function Results({ found, lists, decade, query }: ResultsProps) {
 
   return (
     <div class="search-results" ref={results} onKeyDown={step} onClickCapture={() => rememberSearch(query)}>
-      {(decade.result || best || others.length > 0 || genres.length > 0) && (
+      {(decade.result || best || others.length > 0 || genres.length > 0 || composers.length > 0) && (
         <section>
           {decade.result && <Best {...decade.result} query={query} />}
           {best && <Best {...best} query={query} />}
+          {composers.length > 0 && <ComposerResults composers={composers} query={query} />}
           {genres.length > 0 && (
             <>
               <h2>{common.genresPage}</h2>

@@ -53,7 +53,9 @@ export interface List<T> {
   /** Content in front of the duration. */
   more?(item: T): ComponentChildren;
   /** A heading above the row, in short lists. */
-  heading?(item: T, index: number): string | undefined;
+  heading?(item: T, index: number): ComponentChildren;
+  /** The title to show, if a heading already says a part of it. */
+  shortTitle?(item: T): string | undefined;
   classOf?(item: T): string;
   /** Words to highlight in the titles. */
   readonly marked?: string | undefined;

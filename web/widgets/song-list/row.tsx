@@ -108,7 +108,11 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
           {song?.explicit === 'explicit' && (
             <span class="explicit" role="img" aria-label={words.explicit} title={words.explicit} />
           )}
-          {list.marked === undefined ? title : <Highlighted text={title} words={list.marked} />}
+          {list.marked === undefined ? (
+            list.shortTitle?.(item) || title
+          ) : (
+            <Highlighted text={title} words={list.marked} />
+          )}
         </span>
         {(detail || isOutOfReach) && (
           <span role="gridcell" class="song-detail soft small cut" dir="auto">

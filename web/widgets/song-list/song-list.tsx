@@ -32,7 +32,8 @@ interface SongListProps<T extends SongJson> {
   /** Whether rows begin with the track number instead of a cover. */
   readonly isNumbered?: boolean;
   readonly hasHeadings?: boolean;
-  readonly heading?: (song: T, index: number) => string | undefined;
+  readonly heading?: (song: T, index: number) => ComponentChildren;
+  readonly shortTitle?: (song: T) => string | undefined;
   /** Words to highlight in the titles. */
   readonly marked?: string;
   /** Content in front of the duration. */
@@ -49,7 +50,7 @@ interface Listed<T> {
 
 export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
   const { songs, queue = songs, source, detail, isNumbered = false, heading, marked, more, columns } = props;
-  const { playElsewhere } = props;
+  const { playElsewhere, shortTitle } = props;
   const items = useMemo((): List<Listed<T>>['items'] => {
     const all = songs.map((song, index) => ({ song, key: `${index} ${song.id}` }));
     if (all.length <= SHORT_MAX || heading) return all;
@@ -67,6 +68,7 @@ export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
     detail: ({ song }) => detail?.(song),
     more: ({ song }) => more?.(song),
     heading: ({ song }, index) => heading?.(song, index),
+    shortTitle: ({ song }) => shortTitle?.(song),
     ...(isNumbered && { numberOf: ({ song }) => song.shownTrack ?? song.track }),
     ...(hasAlbums && { columns: ({ song }) => <AlbumCell song={song} /> }),
   };

@@ -1,11 +1,12 @@
 // The fields that smart playlist rules can use. The peer evaluates them, and the web app's editor offers them.
 
 interface FieldsByKind {
-  readonly flag: 'starred' | 'compilation' | 'cover' | 'lyrics' | 'explicit' | 'clean';
+  readonly flag: 'starred' | 'albumStarred' | 'artistStarred' | 'compilation' | 'cover' | 'lyrics' | 'explicit' | 'clean';
   readonly date: 'heard' | 'starredAt' | 'albumHeard' | 'artistHeard' | 'added' | 'changed';
   readonly number:
     | 'plays'
     | 'rating'
+    | 'albumRating'
     | 'skips'
     | 'albumPlays'
     | 'artistPlays'
@@ -37,6 +38,7 @@ interface FieldsByKind {
     | 'mood'
     | 'grouping'
     | 'work'
+    | 'releaseType'
     | 'isrc'
     | 'tagPath'
     | 'codec'

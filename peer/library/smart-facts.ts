@@ -13,7 +13,7 @@ import { remembering } from '../../lib/collections/remembering.ts';
 const NEVER: Heard = { plays: 0, heardAt: 0 };
 
 /** Each map is keyed by recording. */
-export interface Listening {
+interface SongListening {
   readonly plays: ReadonlyMap<SongId, readonly WallClock[]>;
   readonly skips: ReadonlyMap<SongId, { readonly times: number }>;
   readonly stars: ReadonlyMap<SongId, WallClock>;
@@ -21,9 +21,24 @@ export interface Listening {
   readonly playlists: ReadonlyMap<SongId, readonly string[]>;
 }
 
-/** The recordings whose data differs between two moments. */
-export function differences(earlier: Listening, later: Listening): SongId[] {
-  return (Object.keys(later) as (keyof Listening)[]).flatMap((kind) =>
+/** Likes and ratings of albums and artists, by their current ids. */
+export interface GroupMarks {
+  readonly stars: ReadonlySet<string>;
+  readonly ratings: ReadonlyMap<string, number>;
+}
+
+export interface Listening extends SongListening {
+  readonly groups: GroupMarks;
+}
+
+/** The recordings whose data differs between two moments. Undefined if the marks of albums or artists differ. */
+export function differences(
+  { groups: earlierGroups, ...earlier }: Listening,
+  { groups: laterGroups, ...later }: Listening,
+): SongId[] | undefined {
+  if (!isDeepStrictEqual(earlierGroups, laterGroups)) return undefined;
+
+  return (Object.keys(later) as (keyof SongListening)[]).flatMap((kind) =>
     LayeredMap.changedKeys<SongId, unknown>(earlier[kind], later[kind]).filter(
       (song) => !isDeepStrictEqual(earlier[kind].get(song), later[kind].get(song)),
     ),
@@ -91,6 +106,18 @@ class SongFacts implements Facts {
 
   get rating(): number {
     return this.#sources.ratings.get(this.#recording) ?? 0;
+  }
+
+  get isAlbumStarred(): boolean {
+    return this.#sources.groups.stars.has(this.file.album?.of.id ?? '');
+  }
+
+  get isArtistStarred(): boolean {
+    return this.file.artists.some(({ of }) => this.#sources.groups.stars.has(of.id));
+  }
+
+  get albumRating(): number {
+    return this.#sources.groups.ratings.get(this.file.album?.of.id ?? '') ?? 0;
   }
 
   get playlists(): readonly string[] {

@@ -16,7 +16,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { Facts } from '../user-data/playlists/smart/fields.ts';
 import { dayOf } from '../user-data/playlists/smart/fits.ts';
-import type { Listening } from './smart-facts.ts';
+import type { GroupMarks, Listening } from './smart-facts.ts';
 import { findMatches, type Matches } from './smart-matches.ts';
 import { isUsableInRules } from '../user-data/playlists/smart/renames.ts';
 import { RuleCounts } from '../user-data/playlists/smart/rule-counts.ts';
@@ -176,6 +176,17 @@ async function listeningOf(people: People, profile: Profile, rules: Rules): Prom
       () => new Map(ratings.of(profile).map(({ song, rating }) => [song, rating])),
     ),
     playlists,
+    groups: groupMarksOf(people, profile, rules),
+  };
+}
+
+function groupMarksOf({ stars, ratings }: People, profile: Profile, rules: Rules): GroupMarks {
+  const albums = usesAny(rules, 'albumStarred') ? stars.albumsOf(profile) : [];
+  const artists = usesAny(rules, 'artistStarred') ? stars.artistsOf(profile) : [];
+  const rated = usesAny(rules, 'albumRating') ? ratings.albumsOf(profile) : [];
+  return {
+    stars: new Set([...albums, ...artists].map(({ id }) => id)),
+    ratings: new Map(rated.map(({ id, rating }) => [id, rating])),
   };
 }
 

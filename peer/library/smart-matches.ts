@@ -10,7 +10,7 @@ import type { Facts } from '../user-data/playlists/smart/fields.ts';
 import { differences, factsFor, type Listening } from './smart-facts.ts';
 import { remembering } from '../../lib/collections/remembering.ts';
 import type { Rules } from '../user-data/playlists/smart/rules.ts';
-import { usesAny, usesTotals } from '../user-data/playlists/smart/sources.ts';
+import { usesAny, usesGroupMarks, usesTotals } from '../user-data/playlists/smart/sources.ts';
 
 const SONGS_PER_STEP = 1_024;
 /** An update cannot be interrupted, so a larger change gets a new pass over the library instead. */
@@ -60,12 +60,12 @@ function changedRows({ library, listening, rules, scope }: Search, before: Match
   if (changes === undefined || library.recordings.linksVersion !== before.linksVersion) return undefined;
 
   const recordings = differences(before.listening, listening);
-  if (changes.songs.size + recordings.length > UPDATED_MAX) return undefined;
+  if (recordings === undefined || changes.songs.size + recordings.length > UPDATED_MAX) return undefined;
 
   const tracks = recordings.flatMap((id) => library.recordings.tracksOf(id)).flatMap((id) => library.song(id) ?? []);
   const rows = new Set([...changes.songs, ...tracks.map(({ row }) => row)]);
   if (scope || usesAny(rules, 'library')) for (const row of rowsWithOtherLibraries(changes)) rows.add(row);
-  if (usesTotals(rules)) {
+  if (usesTotals(rules) || usesGroupMarks(rules)) {
     const played = tracks.flatMap(({ album, artists }) => [album?.of, ...artists.map(({ of }) => of)]);
     for (const group of new Set([...changes.albums, ...changes.artists, ...played]))
       for (const { row } of group?.songs ?? []) rows.add(row);

@@ -12,6 +12,7 @@ const RULES = [
   { all: [{ field: 'plays', op: 'is', value: 0 }], order: [{ by: 'random' }], limit: { percent: 50 } },
   { all: [{ field: 'starred', op: 'is', value: true }], order: [{ by: 'plays', descending: true }] },
   { all: [{ field: 'albumPlays', op: 'atLeast', value: 2 }], order: [{ by: 'artistPlays' }], limit: { songs: 9 } },
+  { any: ['albumStarred', 'artistStarred'].map((field) => ({ field, op: 'is', value: true })) },
   { all: [{ field: 'year', op: 'is', value: 2001 }] },
 ];
 
@@ -22,7 +23,8 @@ for (const stored of RULES) {
     const library = emptyLibrary();
     const rules = decodeRules(stored);
     const none = new Map<SongId, never>();
-    let listening: Listening = { plays: none, stars: none, skips: none, ratings: none, playlists: none };
+    const groups = { stars: new Set<string>(), ratings: none };
+    let listening: Listening = { plays: none, stars: none, skips: none, ratings: none, playlists: none, groups };
     let added = 0;
     const put = (number: number, title: string): void => {
       const tags = { title, artist: `Artist ${below(3)}`, album: `Album ${below(3)}`, year: 2000 + below(2) };
@@ -40,6 +42,11 @@ for (const stored of RULES) {
       () => put(added++, 'Twice'),
       () => put(below(added), 'Retagged'),
       () => deleteSong(library, some()),
+      () => {
+        const song = library.song(some());
+        const stars = new Set([song?.album?.of.id ?? '', song?.artists[0]?.of.id ?? '']);
+        if (song) listening = { ...listening, groups: { ...groups, stars } };
+      },
     ];
     let before: Matches | undefined;
     const wrong: string[] = [];

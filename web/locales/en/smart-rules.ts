@@ -11,9 +11,12 @@ interface Condition {
 export const smartRules = {
   fields: {
     starred: 'Liked',
+    albumStarred: 'Liked album',
+    artistStarred: 'Liked artist',
     heard: 'Last played',
     plays: 'Play count',
     rating: 'Rating',
+    albumRating: 'Album rating',
     skips: 'Skip count',
     starredAt: 'Date liked',
     albumPlays: 'Album play count',
@@ -32,6 +35,7 @@ export const smartRules = {
     mood: 'Mood',
     grouping: 'Grouping',
     work: 'Work',
+    releaseType: 'Release type',
     isrc: 'ISRC',
     tagPath: 'Path from tags',
     bpm: 'BPM',
@@ -117,6 +121,10 @@ export const smartRules = {
     switch (`${field} ${op}`) {
       case 'starred is':
         return strong(value === true ? `that ${i} ${loves}` : `that ${i} ${who === null ? 'do' : 'does'} not like`);
+      case 'albumStarred is':
+        return strong(`${value === false ? 'not ' : ''}on an album that ${i} ${loves}`);
+      case 'artistStarred is':
+        return strong(`${value === false ? 'not ' : ''}by an artist that ${i} ${loves}`);
       case 'heard notInTheLast':
         return `that ${i} ${have} not played for ${strong(`${shown} days`)}`;
       case 'heard inTheLast':

@@ -4,9 +4,12 @@ import { strong } from '../shared/strong.ts';
 export const smartRules: Texts['smartRules'] = {
   fields: {
     starred: 'Me gusta',
+    albumStarred: 'Álbum que te gusta',
+    artistStarred: 'Artista que te gusta',
     heard: 'Última escucha',
     plays: 'Escuchas',
     rating: 'Valoración',
+    albumRating: 'Valoración del álbum',
     skips: 'Veces saltada',
     starredAt: 'Fecha del «Me gusta»',
     albumPlays: 'Escuchas del álbum',
@@ -25,6 +28,7 @@ export const smartRules: Texts['smartRules'] = {
     mood: 'Estado de ánimo',
     grouping: 'Agrupación',
     work: 'Obra',
+    releaseType: 'Tipo de lanzamiento',
     isrc: 'ISRC',
     tagPath: 'Ruta según etiquetas',
     bpm: 'BPM',
@@ -102,6 +106,11 @@ export const smartRules: Texts['smartRules'] = {
     switch (`${field} ${op}`) {
       case 'starred is':
         return strong(who === null ? `que ${no}te gustan` : `que a ${who} ${no}le gustan`);
+      case 'albumStarred is':
+      case 'artistStarred is': {
+        const group = field === 'albumStarred' ? 'álbum' : 'artista';
+        return strong(`${no && 'que no son '}de un ${group} que ${who === null ? 'te' : `a ${who} le`} gusta`);
+      }
       case 'heard notInTheLast':
         return `que ${who === null ? 'no escuchas' : `${who} no escucha`} desde hace ${strong(`${shown} días`)}`;
       case 'heard inTheLast':

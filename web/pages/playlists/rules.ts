@@ -4,9 +4,12 @@ import type { FieldKind, FieldName } from '../../../lib/music/smart-fields.ts';
 /** The kind of each field, which decides the operators that it offers. */
 export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   starred: 'flag',
+  albumStarred: 'flag',
+  artistStarred: 'flag',
   heard: 'date',
   plays: 'number',
   rating: 'number',
+  albumRating: 'number',
   skips: 'number',
   starredAt: 'date',
   albumPlays: 'number',
@@ -25,6 +28,7 @@ export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   mood: 'text',
   grouping: 'text',
   work: 'text',
+  releaseType: 'text',
   isrc: 'text',
   tagPath: 'text',
   bpm: 'number',
@@ -67,6 +71,7 @@ export type { FieldName };
 /** Fields that the editor offers. Rules from elsewhere may use the others, which then stay as they are. */
 export const OFFERED: readonly FieldName[] = [
   ...(['starred', 'genre', 'artist', 'album', 'title', 'year', 'plays', 'heard', 'added', 'rating', 'length'] as const),
+  ...(['albumStarred', 'artistStarred', 'albumRating', 'releaseType'] as const),
   ...(['playlist', 'library', 'composer', 'skips', 'bitrate', 'lyrics', 'cover', 'compilation'] as const),
   ...(['explicit', 'bpm', 'mood', 'comment', 'grouping', 'tagPath', 'files'] as const),
 ];
@@ -130,7 +135,7 @@ export function conditionFor(field: FieldName): Condition {
 }
 
 const YEAR = new Date().getFullYear();
-const USUAL: Partial<Record<FieldName, number>> = { year: YEAR - 30, rating: 4, length: 180, bpm: 120 };
+const USUAL: Partial<Record<FieldName, number>> = { year: YEAR - 30, rating: 4, albumRating: 4, length: 180, bpm: 120 };
 const today = (): string => new Date().toISOString().slice(0, 10);
 
 /** A value that fits an operator. Texts begin empty. */
@@ -141,7 +146,7 @@ export function firstValue(field: FieldName, op: Operator): Condition['value'] {
   if (kind === 'date') return op === 'between' ? [`${YEAR}-01-01`, today()] : today();
   if (kind !== 'number') return '';
   const usual = USUAL[field] ?? 1;
-  return op === 'between' ? [usual, usual + (field === 'rating' ? 1 : 9)] : usual;
+  return op === 'between' ? [usual, usual + (field === 'rating' || field === 'albumRating' ? 1 : 9)] : usual;
 }
 
 /** Whether a condition is complete: no value is blank, and a range doesn't end before it starts. */

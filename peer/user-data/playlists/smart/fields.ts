@@ -36,6 +36,11 @@ export interface Facts extends Heard {
   readonly starredAt: WallClock;
   /** From 1 to 5; 0 without a rating. */
   readonly rating: number;
+  readonly isAlbumStarred: boolean;
+  /** Whether any of the song's artists has a star. */
+  readonly isArtistStarred: boolean;
+  /** From 1 to 5; 0 without a rating. */
+  readonly albumRating: number;
   /** Names of playlists that hold the song. */
   readonly playlists: readonly string[];
   /** Ids of the libraries that have the song. */
@@ -145,6 +150,7 @@ export const FIELDS = {
   mood: { kind: 'text', words: 'mood', optional: true, of: (song) => details(song).moods },
   grouping: { kind: 'text', words: 'grouping', optional: true, of: (song) => details(song).groupings },
   work: { kind: 'text', words: 'work', optional: true, of: (song) => details(song).works },
+  releaseType: { kind: 'text', words: 'release type', optional: true, of: (song) => details(song).releaseTypes },
   isrc: { kind: 'text', words: 'isrc', optional: true, of: (song) => details(song).isrcs },
   tagPath: { kind: 'text', words: 'tag path', of: tagPaths },
   codec: { kind: 'text', words: 'codec', of: ({ file }) => [file.format.codec] },
@@ -201,6 +207,7 @@ export const FIELDS = {
   artistPlays: { kind: 'number', words: 'artist plays', of: ({ artist }) => artist.plays },
   skips: { kind: 'number', words: 'skips', of: ({ skips }) => skips },
   rating: { kind: 'number', words: 'rating', of: ({ rating }) => rating },
+  albumRating: { kind: 'number', words: 'album rating', of: ({ albumRating }) => albumRating },
 
   added: { kind: 'date', words: 'added', always: true, of: ({ addedAt }) => addedAt },
   changed: { kind: 'date', words: 'changed', always: true, of: ({ file }) => 1_000 * file.changedSeconds },
@@ -210,6 +217,20 @@ export const FIELDS = {
   starredAt: { kind: 'date', words: 'starred', of: ({ starredAt }) => starredAt },
 
   starred: { kind: 'flag', words: 'starred', not: 'not starred', of: ({ starredAt }) => starredAt > 0 },
+  albumStarred: {
+    kind: 'flag',
+    words: 'on a liked album',
+    also: 'liked album',
+    not: 'not on a liked album',
+    of: ({ isAlbumStarred }) => isAlbumStarred,
+  },
+  artistStarred: {
+    kind: 'flag',
+    words: 'by a liked artist',
+    also: 'liked artist',
+    not: 'not by a liked artist',
+    of: ({ isArtistStarred }) => isArtistStarred,
+  },
   compilation: {
     kind: 'flag',
     words: 'on a compilation',

@@ -4,7 +4,7 @@ import { decodeRules, type Rule, type Rules } from './rules.ts';
 
 const LISTENING_FIELDS: ReadonlySet<string> = new Set<FieldName>([
   ...(['plays', 'albumPlays', 'artistPlays', 'skips', 'heard', 'albumHeard', 'artistHeard'] as const),
-  ...(['rating', 'starred', 'starredAt'] as const),
+  ...(['rating', 'starred', 'starredAt', 'albumRating', 'albumStarred', 'artistStarred'] as const),
 ]);
 
 export interface RuleSources {
@@ -29,6 +29,9 @@ export const usesAny = (rules: Rules, ...fields: readonly FieldName[]): boolean 
 /** Whether a play of one song can affect the other songs of its album or artist. */
 export const usesTotals = (rules: Rules): boolean =>
   usesAny(rules, 'albumPlays', 'albumHeard', 'artistPlays', 'artistHeard');
+
+/** Whether the rules or the order use likes or ratings of albums or artists. */
+export const usesGroupMarks = (rules: Rules): boolean => usesAny(rules, 'albumStarred', 'artistStarred', 'albumRating');
 
 /** The names of the libraries that the rules refer to. */
 export const librariesIn = (rules: Rules): readonly string[] =>

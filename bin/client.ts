@@ -212,7 +212,7 @@ export class Client {
   }
 
   /** Opens the response of a route that responds with a file, as a stream. */
-  download<Name extends RouteOfType<'audio/*' | 'application/gzip'>>(
+  download<Name extends RouteOfType<'audio/*' | 'application/gzip' | 'application/zip'>>(
     name: Name,
     ...[input]: InputArguments<Name>
   ): Promise<IncomingMessage> {

@@ -110,15 +110,15 @@ function declarePlaylistFiles(playlist: Command, all: AllOptions): void {
 
   playlist
     .command('export')
-    .description('Export a playlist as M3U8 for other players')
+    .description('Export a playlist as M3U8 for other players, or its songs as a ZIP')
     .argument('<name-or-id...>', 'Playlist name or ID')
     .option(
       '--output <file>',
-      "File to write (default: stdout). Use the .nsp extension to export a smart playlist's rules",
+      "File to write (default: stdout). Use the .zip extension for the songs' files, or .nsp for a smart playlist's rules",
       filePath,
     )
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('playlist export Road trip --output road.m3u8'))
+    .addHelpText('after', examples('playlist export Road trip --output road.m3u8', 'playlist export Road trip --output road.zip'))
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));
 }
 

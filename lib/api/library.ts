@@ -239,6 +239,13 @@ export const libraryRoutes = {
     body: input({ songs: songIds }),
     response: array(text, { description: 'Empty without a limit. With one, it includes the songs that do not exist.' }),
   },
+  'GET /api/albums/:id/zip': {
+    summary: "Download the original files of an album's songs as a ZIP",
+    audience: 'listener',
+    scope: 'limit',
+    params: input({ id: albumId }),
+    type: 'application/zip',
+  },
   'GET /api/albums/:id/chapters': {
     summary: 'List the chapters in all files of a book or album',
     audience: 'listener',

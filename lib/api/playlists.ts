@@ -222,7 +222,9 @@ export const placementRoutes = {
         playlists: array(string({ pattern: `^([0-9a-f]{32}|${OTHERS_PLAYLISTS})$` }), {
           minItems: 1,
           maxItems: HTTP_SONGS_MAX,
-          description: `Hiding "${OTHERS_PLAYLISTS}" hides all playlists of other people that are not pinned or in a folder`,
+          description:
+            `Hiding "${OTHERS_PLAYLISTS}" hides all playlists of other people that are not pinned or in a folder. ` +
+            'Pinning the key of a mix of the kind forgotten or new shows it in your music apps.',
         }),
       },
       {
@@ -270,6 +272,13 @@ export const playlistRoutes = {
     params: ParamsSchema,
     query: input({}, { ...paging, ...sortAndFilter }),
     response: PlaylistPageSchema,
+  },
+  'GET /api/playlists/:id/zip': {
+    summary: "Download the original files of a playlist's songs as a ZIP, numbered in its order",
+    audience: 'listener',
+    scope: 'limit',
+    params: ParamsSchema,
+    type: 'application/zip',
   },
   'POST /api/playlists/:id/add': {
     summary: 'Add songs to a playlist',

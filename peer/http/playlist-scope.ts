@@ -1,6 +1,7 @@
 // Applies a person's limit to playlists. A `Viewer` has already decided which ones are private.
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import type { Totals } from '../library/playlist-totals.ts';
 import { songWithin } from '../library/scope.ts';
 import type { DeletedPlaylist, Playlist } from '../user-data/playlists/playlist.ts';
 import type { Viewer } from '../user-data/viewer.ts';
@@ -47,6 +48,14 @@ export async function openPlaylist(call: ScopedCall, viewer: Viewer, id: Playlis
 /** @throws PeerError FORBIDDEN, NOT_FOUND */
 export const openEditablePlaylist = async (call: ScopedCall, viewer: Viewer, id: PlaylistId): Promise<Playlist> =>
   viewer.editablePlaylist((await openPlaylist(call, viewer, id)).id);
+
+/** @throws PeerError if a smart playlist has the rules of a newer version, for which totals are just empty */
+export async function totalsWithin({ core, scope }: ScopedCall, playlist: Playlist): Promise<Totals> {
+  const { playlistTotals, smartLists } = await core.session();
+  const totals = await playlistTotals.ofOne(playlist, scope.limit);
+  if (playlist.rules !== null && totals.songs.length === 0) await smartLists.songs(playlist.id);
+  return totals;
+}
 
 /** The ids under which a person adds songs to a playlist. @throws PeerError NOT_FOUND for a song outside the limit */
 export async function songsToAdd({ core, scope }: ScopedCall, songs: readonly SongId[]): Promise<readonly SongId[]> {

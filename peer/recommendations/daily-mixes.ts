@@ -1,14 +1,16 @@
 // Everybody's mixes of today. The holder of the role `recommendations` makes them each morning, or when another
 // computer asks for them. While no holder can, the computer that needs them makes them itself.
 import { LRUCache } from 'lru-cache';
+import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
+import { APP_MIXES } from '../../lib/music/mix-keys.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { Change } from '../replication/transaction.ts';
-import { MIX, MIX_KEY, mixesOf } from './mix-records.ts';
+import { editionsIn, MIX, MIX_KEY, mixesOf, type MixesOfEdition } from './mix-records.ts';
 import type { Mix } from './mixes.ts';
 
 export interface DailyMixesOptions {
@@ -57,13 +59,30 @@ export interface MixesOfDay {
   readonly mixes: readonly Mix[];
 }
 
+/** Finds the mix of a kind in the latest edition that has one. Editions from before a change of the person's history
+ *  don't count, and those of days to come count last, because they may stem from a wrong clock. */
+function latestOfKind(
+  kind: Mix['kind'],
+  editions: readonly MixesOfEdition[],
+  { day, edition: today }: Edition,
+): { readonly edition: string; readonly mix: Mix } | undefined {
+  return editions
+    .filter(({ edition }) => edition.slice(day.length) === today.slice(day.length))
+    .sort((a, b) => Number(a.edition > today) - Number(b.edition > today) || b.edition.localeCompare(a.edition))
+    .flatMap(({ edition, mixes }) => mixes.filter((mix) => mix.kind === kind).map((mix) => ({ edition, mix })))[0];
+}
+
 export class DailyMixes {
   readonly #options: DailyMixesOptions;
   /** The latest mixes of each person, since empty ones and those made before `isReady` are not stored. */
   readonly #kept = new LRUCache<Profile, { state: string; mixes: Promise<readonly Mix[]> }>({ max: PEOPLE_KEPT });
 
   /** The mixes that each person was last given. */
-  readonly #given = new LRUCache<Profile, { edition: string; mixes: readonly Mix[] }>({ max: PEOPLE_KEPT });
+  readonly #given = new LRUCache<Profile, MixesOfEdition>({ max: PEOPLE_KEPT });
+
+  /** The people whose music apps have asked before today's mixes were stored. */
+  readonly #awaited = new Set<Profile>();
+  #task: Task | undefined;
 
   constructor(options: DailyMixesOptions) {
     this.#options = options;
@@ -71,14 +90,18 @@ export class DailyMixes {
 
   start(): void {
     const { tasks, onError } = this.#options;
-    tasks
-      .add('daily mixes', { repeatMs: LOOK_MS, mayHang: true, onError }, (signal) => this.look(signal))
-      .runWithin(LOOK_MS);
+    this.#task = tasks.add('daily mixes', { repeatMs: LOOK_MS, mayHang: true, onError }, (signal) => this.look(signal));
+    this.#task.runWithin(LOOK_MS);
   }
 
-  /** Makes everybody's missing mixes, if this machine holds the role. */
+  /** Gets the mixes that apps have asked for, and makes everybody's missing ones if this machine holds the role. */
   async look(signal?: AbortSignal): Promise<void> {
     const { people, keepsRole, onError } = this.#options;
+    for (const profile of this.#awaited) {
+      if (!signal?.aborted) await this.of(profile).catch(onError);
+      this.#awaited.delete(profile);
+    }
+
     if (!keepsRole()) return;
     await people.settled();
     for (const { profile } of people.profiles.all()) if (!signal?.aborted) await this.of(profile).catch(onError);
@@ -97,6 +120,19 @@ export class DailyMixes {
     const stored = await this.#stored(profile, edition);
     const given = this.#given.get(profile);
     return { day, mixes: stored ?? (given?.edition === edition ? given.mixes : []) };
+  }
+
+  /** Today's mix of a kind, or else the last one that was made. Today's are made in the background if necessary. */
+  async latest(profile: Profile, kind: Mix['kind']): Promise<Mix | undefined> {
+    const when = await this.#editionOf(profile);
+    const stored = editionsIn(await this.#registers(profile));
+    if (!stored.some(({ edition }) => edition === when.edition)) {
+      this.#awaited.add(profile);
+      this.#task?.request();
+    }
+
+    const given = this.#given.get(profile);
+    return latestOfKind(kind, given ? [...stored, given] : stored, when)?.mix;
   }
 
   /** Mixes for another computer. Undefined if it wants another edition than this one would make: one of the two may
@@ -136,9 +172,13 @@ export class DailyMixes {
   }
 
   async #stored(profile: Profile, edition: string): Promise<readonly Mix[] | undefined> {
+    return mixesOf(edition, await this.#registers(profile));
+  }
+
+  async #registers(profile: Profile): Promise<readonly Operation[]> {
     const operations: Operation[] = [];
     for await (const some of this.#options.store.registers(MIX_KEY.prefix({ profile }))) operations.push(...some);
-    return mixesOf(edition, operations);
+    return operations;
   }
 
   async #make(profile: Profile, { day, edition }: Edition): Promise<readonly Mix[]> {
@@ -146,11 +186,19 @@ export class DailyMixes {
     const wasReady = isReady();
     const mixes = await make(profile, day);
 
-    const changes = mixes.map((mix, number) => ({
+    // Today's mixes overwrite earlier ones. Music apps still need those of a kind that today lacks, perhaps only because
+    // a computer with music is off. They keep their edition, so that they don't pass for today's.
+    const earlier = editionsIn(await this.#registers(profile));
+    const carried = [...APP_MIXES.values()]
+      .filter((kind) => !mixes.some((mix) => mix.kind === kind))
+      .flatMap((kind) => latestOfKind(kind, earlier, { day, edition }) ?? []);
+
+    const records = [...mixes.map((mix) => ({ edition, mix })), ...carried];
+    const changes = records.map((record, number) => ({
       key: MIX_KEY.of({ profile, number: String(number) }),
-      value: MIX.encode({ ...mix, edition }),
+      value: MIX.encode({ ...record.mix, edition: record.edition }),
     }));
-    if (changes.length > 0 && wasReady) await write(changes).catch(onError);
+    if (mixes.length > 0 && wasReady) await write(changes).catch(onError);
     return mixes;
   }
 }

@@ -42,6 +42,17 @@ export function decodeMix(value: Value): { readonly edition: string; readonly mi
   }
 }
 
+export interface MixesOfEdition {
+  readonly edition: string;
+  readonly mixes: readonly Mix[];
+}
+
+/** Every edition of which some mixes are left. @param operations all registers of one person's mixes */
+export function editionsIn(operations: readonly Operation[]): MixesOfEdition[] {
+  const editions = new Set(operations.flatMap(({ value }) => (value && decodeMix(value)?.edition) ?? []));
+  return Array.from(editions, (edition) => ({ edition, mixes: mixesOf(edition, operations) ?? [] }));
+}
+
 /** The mixes of one edition. Two machines may have made some at once: the latest ones count, and none of the others.
  *  @param operations all registers of one person's mixes
  *  @returns undefined if nobody made any */

@@ -3,6 +3,7 @@ import type { LibraryJson, libraryRoutes } from '../../../lib/api/library.ts';
 import { LazyList } from '../../../lib/collections/lazy-list.ts';
 import type { BooksPage, Page } from '../../library/browse.ts';
 import { songWithin } from '../../library/scope.ts';
+import { albumArchive, sendArchive } from '../archive.ts';
 import type { Handlers } from '../route.ts';
 import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -145,6 +146,8 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       return songWithin(library, limit, track) !== track;
     });
   },
+
+  'GET /api/albums/:id/zip': async (call) => sendArchive(call, await albumArchive(call, call.params.id)),
 
   'GET /api/albums/:id/chapters': async ({ params, core, scope }) => {
     const { catalog } = await core.session();

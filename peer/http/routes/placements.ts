@@ -2,6 +2,7 @@
 import { OTHERS_PLAYLISTS, type placementRoutes } from '../../../lib/api/playlists.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { APP_MIXES } from '../../../lib/music/mix-keys.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 import { startedBy } from '../../playback/recent-sources.ts';
 import { type Placed, UNPLACED } from '../../user-data/playlists/placements.ts';
@@ -27,7 +28,7 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
           .toReversed()
           .map(({ id, atMs }) => [id, atMs]),
       );
-      const visible: Placed[] = [OTHERS_PLAYLISTS, ...playlists.map(({ id }) => id)];
+      const visible: Placed[] = [OTHERS_PLAYLISTS, ...APP_MIXES.keys(), ...playlists.map(({ id }) => id)];
       return visible
         .filter((id) => placed.has(id) || played.has(id))
         .map((playlist) => {
@@ -42,7 +43,7 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
     const viewer = await viewerOf(call);
     // `openPlaylist` throws for a playlist that the caller may not see.
     const currentId = async (id: Placed): Promise<Placed> =>
-      id === OTHERS_PLAYLISTS ? id : (await openPlaylist(call, viewer, id)).id;
+      id === OTHERS_PLAYLISTS || APP_MIXES.has(id) ? id : (await openPlaylist(call, viewer, id)).id;
     const ids = [...new Set(await Array.fromAsync(named as readonly Placed[], currentId))];
     const edit = { ...flags, ...(folder !== undefined && { folder: folderNamed(folder) }) };
     const edits = ids.map((playlist) => ({ ...edit, playlist }));

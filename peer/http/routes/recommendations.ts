@@ -2,9 +2,10 @@
 import type { MixesJson, MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
+import { mixKey } from '../../../lib/music/mix-keys.ts';
 import type { MixesQuery, SuggestionQuery } from '../../recommendations/suggestions.ts';
 import { visibleReason, reasonText } from '../../recommendations/words.ts';
-import { mixKey, seesMix } from '../../recommendations/mix-access.ts';
+import { seesMix } from '../../recommendations/mix-access.ts';
 import { type Caller, readableProfile, type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import type { Profile } from '../../user-data/base/profile.ts';

@@ -9,7 +9,7 @@ import { inPlayingOrder } from '../../../storage/library/track-order.ts';
 import { toAlbumJson, toArtistJson } from '../../library/album-json.ts';
 import type { Directory } from '../../library/folders/directories.ts';
 import { tracksOn } from '../../library/libraries.ts';
-import type { Archive } from './archive.ts';
+import type { Archive } from '../archive.ts';
 import type { Call } from './endpoint.ts';
 import {
   directoriesIn,

@@ -8,7 +8,7 @@ import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './response.ts';
-import { sendArchive } from './archive.ts';
+import { albumArchive, type Archive, listArchive, playlistArchive, sendArchive } from '../archive.ts';
 import { found } from '../shared.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { isFolderId } from './folder-ids.ts';
@@ -17,8 +17,9 @@ import { playlistIdOf, songIdOf, parseSubsonicId, toSubsonicCoverId } from './id
 import { GET_ARTIST_IMAGE } from './login.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from '../../library/placeholder.ts';
-import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
-import { playbackAccessOf, viewerOf } from './viewer.ts';
+import { chosenMix } from './mixes.ts';
+import { coverOfPlaylist } from './playlists.ts';
+import { playbackAccessOf, scoped, viewerOf } from './viewer.ts';
 
 const A_DAY = 'max-age=86400';
 /** A cover's id is the hash of its picture. */
@@ -50,22 +51,23 @@ export async function sendOriginal(
   return null;
 }
 
-async function download(call: Call): Promise<null> {
-  const id = call.parameters.text('id');
-  if (isFolderId(id)) return sendArchive(call, await archiveOf(call, id));
+/** @returns undefined unless the id is that of a folder, an album or a playlist */
+async function archiveFor(call: Call, id: string): Promise<Archive | undefined> {
+  if (isFolderId(id)) return archiveOf(call, id);
+
+  const mix = await chosenMix(call, id);
+  if (mix) return listArchive(scoped(call), mix.title, mix.songs);
 
   const kind = parseSubsonicId(id)?.kind;
-  if (kind === 'playlist')
-    return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
-  if (kind !== 'album')
-    return sendOriginal(call, await playbackAccessOf(call).id(songIdOf(id)), { download: true, exact: false });
+  if (kind === 'playlist') return playlistArchive(scoped(call), await viewerOf(call), playlistIdOf(id));
+  return kind === 'album' ? albumArchive(scoped(call), id) : undefined;
+}
 
-  const { album, tracks } = found(await call.scope.library.album(id), 'album');
-  return sendArchive(call, {
-    name: [album.artist, album.name].filter(Boolean).join(' - '),
-    songs: await tracks.toArray(),
-    numbering: 'track',
-  });
+async function download(call: Call): Promise<null> {
+  const id = call.parameters.text('id');
+  const archive = await archiveFor(call, id);
+  if (archive) return sendArchive({ ...call, core: call.peer }, archive);
+  return sendOriginal(call, await playbackAccessOf(call).id(songIdOf(id)), { download: true, exact: false });
 }
 
 // --- covers
@@ -86,7 +88,7 @@ async function resolveCoverId(call: Call, shown: string): Promise<string | null>
       return (await library.artist(thing.id))?.artist.cover ?? null;
     case 'playlist':
       // A deleted playlist also gets the placeholder.
-      return coverOfPlaylist(call, playlistIdOf(shown)).catch(() => null);
+      return coverOfPlaylist(call, shown).catch(() => null);
     default:
       return coverOfFolder(call, shown);
   }

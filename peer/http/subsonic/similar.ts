@@ -8,6 +8,7 @@ import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { exampleIdOf } from './folders.ts';
 import { songIdOf, parseSubsonicId } from './ids.ts';
+import { chosenMix } from './mixes.ts';
 import { suggestedTo } from './music-folders.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
@@ -34,12 +35,13 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
     const current = await peer.people(({ playlists }) => playlists.currentId(id as PlaylistId));
     return (await viewerOf(call)).playlists().some((one) => one.id === current);
   };
-  if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
+  const mix = await chosenMix(call, parameters.text('id'));
+  if (thing.kind === 'playlist' && !mix && !(await isVisible(thing.id))) return [];
 
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   // The limit is raised by one, in case the seed is among the results.
   const query = {
-    from: [begin],
+    from: mix?.songs ?? [begin],
     heard: [],
     liked: [],
     skipped: [],

@@ -2,7 +2,10 @@
 import { Viewer } from '../../user-data/viewer.ts';
 import { PlaybackAccess } from '../auth/playback-access.ts';
 import { identityOfAccount } from '../auth/viewers.ts';
+import type { ScopedCall } from '../shared.ts';
 import type { Call } from './endpoint.ts';
+
+export const scoped = ({ peer, scope }: Call): ScopedCall => ({ core: peer, scope });
 
 export const viewerOf = ({ peer, who }: Call): Promise<Viewer> =>
   peer.people(

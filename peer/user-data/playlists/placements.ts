@@ -3,6 +3,7 @@
 import { OTHERS_PLAYLISTS } from '../../../lib/api/playlists.ts';
 import { contentId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { APP_MIXES } from '../../../lib/music/mix-keys.ts';
 import * as codec from '../../../lib/records/codecs.ts';
 import { defineKey, idPart } from '../../../lib/records/keys.ts';
 import { defineOpenValue } from '../../../lib/records/values.ts';
@@ -16,7 +17,7 @@ import { type Move, subjectOf } from '../base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profileField, profileInKey } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 
-/** The subject of a placement: one playlist, or the playlists of all other people together. */
+/** The subject of a placement: one playlist, the key of a mix, or the playlists of all other people together. */
 export type Placed = PlaylistId | typeof OTHERS_PLAYLISTS;
 
 const PLACEMENT_KEY = defineKey('placement', { profile: profileInKey, hash: idPart() });
@@ -93,7 +94,7 @@ const movePlacement: Move = (operation, to) => {
   const profile = parseProfilePart(subjectOf(operation));
   const placement = operation.value && readable(operation.value, PLACEMENT.decode);
   if (!profile || !placement) return undefined;
-  if (placement.playlist === OTHERS_PLAYLISTS) return operation;
+  if (placement.playlist === OTHERS_PLAYLISTS || APP_MIXES.has(placement.playlist)) return operation;
   const playlist = to.arrivingPlaylist(placement.playlist);
   return playlist && { ...operation, ...placementChange(profile, { ...placement, playlist }) };
 };

@@ -19,6 +19,7 @@ function houseOf() {
     made: 0,
     isReady: true,
     isEmpty: false,
+    kind: 'artist' as Mix['kind'],
     circumstances: 'few songs',
   };
   const machine = (
@@ -45,7 +46,7 @@ function houseOf() {
         world.made += 1;
         if (world.isEmpty) return [];
         const song = contentId<SongId>('song', `${world.made}`);
-        return [{ kind: 'artist', about: `Number ${world.made}`, times: 3, songs: [song], like: [song] }];
+        return [{ kind: world.kind, about: `Number ${world.made}`, times: 3, songs: [song], like: [song] }];
       },
       fetch: async (profile, edition) => holder?.serve(profile, edition),
       circumstances: async () => world.circumstances,
@@ -137,4 +138,49 @@ t.test('asking for existing mixes makes none, and finds only those of the curren
     world.history = { ...world.history, clearedAt: world.now };
     t.strictSame([await existing(), world.made], [[], 1]);
   }
+});
+
+const DAY_MS = 86_400_000;
+const latestBy = async (daily: DailyMixes): Promise<string | undefined> => (await daily.latest(ANNA, 'new'))?.about;
+
+t.test("apps get the previous mix until today's is made, even on a computer without the role", async (t) => {
+  const { world, machine } = houseOf();
+  world.kind = 'new';
+  await machine(ATTIC).of(ANNA);
+
+  world.now += DAY_MS;
+  const kitchen = machine(KITCHEN);
+  t.same([await latestBy(kitchen), world.made], ['Number 1', 1]);
+  await kitchen.look();
+  t.same([await latestBy(kitchen), await latestBy(machine(ATTIC))], ['Number 2', 'Number 2']);
+
+  world.history = { ...world.history, clearedAt: world.now };
+  t.equal(await latestBy(kitchen), undefined, 'a cleared history takes its mixes with it');
+});
+
+t.test("a mix for apps outlasts days without one, and doesn't pass for theirs", async (t) => {
+  const { world, machine } = houseOf();
+  world.kind = 'new';
+  await machine(ATTIC).of(ANNA);
+
+  world.kind = 'artist';
+  for (let day = 0; day < 2; day++) {
+    world.now += DAY_MS;
+    await machine(ATTIC).of(ANNA);
+    t.equal(await latestBy(machine(ATTIC)), 'Number 1');
+    t.equal((await machine(ATTIC).of(ANNA)).mixes.length, 1);
+  }
+});
+
+t.test('a mix from a clock that is far ahead is only a last resort', async (t) => {
+  const { world, machine } = houseOf();
+  world.kind = 'new';
+  world.now += 400 * DAY_MS;
+  await machine(KITCHEN).of(ANNA);
+
+  world.now -= 400 * DAY_MS;
+  const attic = machine(ATTIC);
+  t.equal(await latestBy(attic), 'Number 1');
+  await attic.look();
+  t.equal(await latestBy(attic), 'Number 2');
 });

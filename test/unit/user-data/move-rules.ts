@@ -2,6 +2,7 @@
 import t from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { contentId, type PlaylistId } from '../../../lib/ids.ts';
+import { mixKey } from '../../../lib/music/mix-keys.ts';
 import { kindOf } from '../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Destination } from '../../../peer/user-data/base/move.ts';
@@ -55,6 +56,7 @@ t.test("a placement follows its playlist's new id, or stays behind with it", asy
   const key = `placement/anna/${ID}`;
   t.equal(move(key, [OLD, true, false, ''])?.key, `placement/anna/${contentId('placement', NEW)}`);
   t.equal(move(key, [PRIVATE, true, false, '']), undefined);
+  t.equal(move(key, [mixKey({ kind: 'new', name: '' }), true, false, ''])?.key, key, 'a mix is the same in any house');
 });
 
 t.test('deletions are passed on, unless they would remove something that the other household has', async (t) => {

@@ -176,6 +176,7 @@ export const songDetails = {
   copiesOn: (count: number, computers: string): string =>
     plural(count, { one: `Copy on ${computers}`, other: `Copies on ${computers}` }),
   offline: (computer: string): string => `${computer} (offline)`,
+  saveFiles: 'Save files',
   downloading: (song: string): string => `Saving ${song} as a file`,
 };
 

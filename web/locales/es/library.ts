@@ -169,6 +169,7 @@ export const songDetails: Texts['songDetails'] = {
     plural(count, { one: `Original en ${computer}`, other: `${count} originales en ${computer}` }),
   copiesOn: (count, computers) => plural(count, { one: `Copia en ${computers}`, other: `Copias en ${computers}` }),
   offline: (computer) => `${computer} (sin conexión)`,
+  saveFiles: 'Guardar archivos',
   downloading: (song) => `Guardando ${song} como archivo`,
 };
 

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
 import type { AlbumJson, AlbumPageJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { api, isNotFound } from '../../api/client.ts';
+import { api, isNotFound, urlOf } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -19,6 +19,7 @@ import { Book } from './book.tsx';
 import { SeriesShelf, useSeries } from './book-series.tsx';
 import { finishedItems } from './finished-item.ts';
 import { isBook, progressOf } from '../../state/library/book-progress.ts';
+import { saveFilesItem } from '../../widgets/song-details/download.ts';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
@@ -37,7 +38,8 @@ export function albumMenu({ album, tracks }: AlbumPageJson): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
   // A book needs no item to hide it, because books are already left out of shuffles and mixes.
   const own = isBook(tracks) ? finishedItems(tracks, progressOf(tracks).leftMs === 0) : [hideItem('album', album.id)];
-  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions, ...own])];
+  const save = saveFilesItem(urlOf('GET /api/albums/:id/zip', { params: { id: album.id } }), album.name);
+  return [...albumMenuOf(album, tracks), save, ...(isGuest.value ? [] : [versions, ...own])];
 }
 
 function Buttons({ album, tracks }: AlbumPageJson) {

@@ -1,6 +1,6 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
-import { api } from '../../api/client.ts';
+import { api, urlOf } from '../../api/client.ts';
 import { queueItems } from '../../widgets/song-list/song-menu.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
@@ -18,6 +18,7 @@ import { isGuest, session } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
+import { saveFilesItem } from '../../widgets/song-details/download.ts';
 import { hideItem } from '../../widgets/library/hide-item.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
 import { currentAddress } from '../../storage/address.ts';
@@ -73,6 +74,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
             act: () => startRadio({ from: [`pl-${playlist.id}`], name: playlist.name }),
           },
           { icon: 'file', text: words.saveFile, act: () => saveFile(playlist) },
+          saveFilesItem(urlOf('GET /api/playlists/:id/zip', { params: { id: playlist.id } }), playlist.name),
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...placementItems(playlist),

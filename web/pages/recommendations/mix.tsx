@@ -8,6 +8,9 @@ import { isHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { queueItems } from '../../widgets/song-list/song-menu.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
+import { playlists } from '../../locales/later-texts.ts';
+import { showToast } from '../../components/toast.tsx';
+import { place, placementOf } from '../../state/playlists/your-library.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
@@ -39,8 +42,19 @@ const Basis = ({ mix, described }: MixJson) => (
   </section>
 );
 
-export function mixMenu({ suggestions }: MixJson): MenuItem[] {
-  return queueItems(suggestions.map(({ song }) => song));
+/** Only these two mixes exist from day to day, so the others can't be playlists. */
+function appItems({ kind, key }: MixJson['mix']): MenuItem[] {
+  if (isGuest.value || key === undefined || (kind !== 'forgotten' && kind !== 'new')) return [];
+  const isChecked = placementOf(key).isPinned === true;
+  const act = async (): Promise<void> => {
+    await place([key], { isPinned: !isChecked });
+    showToast(isChecked ? playlists.notInApps : playlists.isInApps);
+  };
+  return [{ icon: 'list', text: playlists.showInApps, isChecked, act }];
+}
+
+export function mixMenu({ mix, suggestions }: MixJson): MenuItem[] {
+  return [...queueItems(suggestions.map(({ song }) => song)), ...appItems(mix)];
 }
 
 export function Mix() {

@@ -4,19 +4,47 @@ import { extname } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { makeZip } from 'client-zip';
-import type { SongJson } from '../../../lib/api/songs.ts';
-import { PeerError } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
-import { FILE_STEM_BYTES_MAX } from '../../../lib/limits.ts';
-import { disposition, goneSignal } from '../audio.ts';
-import { found } from '../shared.ts';
-import type { Call } from './endpoint.ts';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import { FILE_STEM_BYTES_MAX } from '../../lib/limits.ts';
+import type { Core } from '../core/core.ts';
+import type { Viewer } from '../user-data/viewer.ts';
+import { disposition, goneSignal } from './audio.ts';
+import { openPlaylist, totalsWithin } from './playlist-scope.ts';
+import { found, type ScopedCall } from './shared.ts';
 
 export interface Archive {
   readonly name: string;
   readonly songs: readonly SongJson[];
   /** Each file name's prefix. Positions are also used if the track numbers don't give the order. */
   readonly numbering: 'position' | 'track';
+}
+
+interface Exchange {
+  readonly core: Core;
+  readonly request: FastifyRequest;
+  readonly reply: FastifyReply;
+}
+
+/** @throws PeerError NOT_FOUND */
+export async function albumArchive({ scope }: ScopedCall, id: string): Promise<Archive> {
+  const { album, tracks } = found(await scope.library.album(id), 'album');
+  const name = [album.artist, album.name].filter(Boolean).join(' - ');
+  return { name, songs: await tracks.toArray(), numbering: 'track' };
+}
+
+/** Leaves out songs that are gone or outside the limit. */
+export async function listArchive({ scope }: ScopedCall, name: string, ids: readonly SongId[]): Promise<Archive> {
+  const songs = await scope.songs.list(ids);
+  return { name, songs: await songs.toArray(), numbering: 'position' };
+}
+
+/** @throws PeerError NOT_FOUND, also for a playlist that the caller may not see */
+export async function playlistArchive(call: ScopedCall, viewer: Viewer, id: PlaylistId): Promise<Archive> {
+  const playlist = await openPlaylist(call, viewer, id);
+  return listArchive(call, playlist.shownName, (await totalsWithin(call, playlist)).songs);
 }
 
 /** Replaces the characters that Windows, macOS or Linux refuse in a file name, and shortens it to fit. */
@@ -46,10 +74,10 @@ function stemsOf({ songs, numbering }: Archive): string[] {
   });
 }
 
-async function* filesOf({ peer }: Call, archive: Archive, gone: AbortSignal) {
+async function* filesOf(core: Core, archive: Archive, gone: AbortSignal) {
   const stems = stemsOf(archive);
   for (const [index, { id }] of archive.songs.entries()) {
-    const source = found(await peer.audio(id as SongId, { original: true, exact: false, signal: gone }), 'song');
+    const source = found(await core.audio(id as SongId, { original: true, exact: false, signal: gone }), 'song');
     // client-zip abandons its input when it is cancelled, so the signal has to close the song. Read errors still
     // reach client-zip through the iterator.
     const input = Readable.from(source.read(0, source.bytes, gone), { objectMode: false, signal: gone });
@@ -59,9 +87,8 @@ async function* filesOf({ peer }: Call, archive: Archive, gone: AbortSignal) {
 }
 
 /** @throws PeerError SONG_UNAVAILABLE rather than send an archive with songs missing */
-export async function sendArchive(call: Call, archive: Archive): Promise<null> {
-  const { peer, request, reply } = call;
-  const { streaming } = await peer.session();
+export async function sendArchive({ core, request, reply }: Exchange, archive: Archive): Promise<null> {
+  const { streaming } = await core.session();
   const offline = archive.songs.find(({ machines }) => machines === 0);
   if (offline) {
     const why = await streaming.whyUnavailable(offline.id as SongId);
@@ -85,6 +112,6 @@ export async function sendArchive(call: Call, archive: Archive): Promise<null> {
   raw.writeHead(200, reply.getHeaders() as Record<string, string>);
   if (request.method === 'HEAD') raw.end();
   // After an error the connection is closed early, which tells the app that the archive is incomplete.
-  else await pipeline(Readable.fromWeb(makeZip(filesOf(call, archive, gone))), raw).catch(() => undefined);
+  else await pipeline(Readable.fromWeb(makeZip(filesOf(core, archive, gone))), raw).catch(() => undefined);
   return null;
 }

@@ -118,7 +118,10 @@ function declarePlaylistFiles(playlist: Command, all: AllOptions): void {
       filePath,
     )
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('playlist export Road trip --output road.m3u8', 'playlist export Road trip --output road.zip'))
+    .addHelpText(
+      'after',
+      examples('playlist export Road trip --output road.m3u8', 'playlist export Road trip --output road.zip'),
+    )
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));
 }
 

@@ -1,7 +1,15 @@
 // The fields that smart playlist rules can use. The peer evaluates them, and the web app's editor offers them.
 
 interface FieldsByKind {
-  readonly flag: 'starred' | 'albumStarred' | 'artistStarred' | 'compilation' | 'cover' | 'lyrics' | 'explicit' | 'clean';
+  readonly flag:
+    | 'starred'
+    | 'albumStarred'
+    | 'artistStarred'
+    | 'compilation'
+    | 'cover'
+    | 'lyrics'
+    | 'explicit'
+    | 'clean';
   readonly date: 'heard' | 'starredAt' | 'albumHeard' | 'artistHeard' | 'added' | 'changed';
   readonly number:
     | 'plays'

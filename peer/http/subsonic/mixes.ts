@@ -33,5 +33,7 @@ export async function chosenMix(call: Call, shown: string): Promise<ChosenMix | 
 
 /** Takes a mix out of the caller's apps. It stays in the web app, where it can be chosen again. */
 export async function removeMix({ peer, who }: Call, { id }: ChosenMix): Promise<void> {
-  await peer.people(({ placements, playlists }) => placements.change(who, [{ playlist: id, isPinned: false }], playlists));
+  await peer.people(({ placements, playlists }) =>
+    placements.change(who, [{ playlist: id, isPinned: false }], playlists),
+  );
 }

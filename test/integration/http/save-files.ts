@@ -18,7 +18,11 @@ t.test('the API, the command and music apps get the same files, under safe names
   for (const [i, bytes] of files.entries()) await writeFile(join(folders.music, `${i}.wav`), bytes);
   const { peer, api, run, data } = await computer(t, 'desk', folders);
   const songs = (await songsOf(peer)).toSorted((a, b) => (a.title < b.title ? 1 : -1));
-  const { id } = await api.post('playlists', { profile: 'Anna', name: 'Road "trip"', songs: songs.map(({ id }) => id) });
+  const { id } = await api.post('playlists', {
+    profile: 'Anna',
+    name: 'Road "trip"',
+    songs: songs.map(({ id }) => id),
+  });
   const bytesOf = async (response: Response): Promise<Buffer> => Buffer.from(await response.arrayBuffer());
 
   const album = await fetch(`${peer.httpUrl}/api/albums/${songs[0]?.albumId}/zip`);

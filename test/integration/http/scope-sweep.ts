@@ -29,7 +29,13 @@ const UNLIMITED: Readonly<Record<string, readonly string[]>> = {
 const IN_ANY_LIBRARY: Readonly<Record<string, readonly string[]>> = {
   'search finds everything': ['GET /api/search', 'GET /api/party/search'],
   'likes and ratings have everything': ['GET /api/stars', 'GET /api/ratings'],
-  'a playlist has whatever was put in it': ['GET /api/playlists/:id', 'GET /api/playlists/:id/zip', 'getPlaylist', 'download', 'getCoverArt'],
+  'a playlist has whatever was put in it': [
+    'GET /api/playlists/:id',
+    'GET /api/playlists/:id/zip',
+    'getPlaylist',
+    'download',
+    'getCoverArt',
+  ],
   'a queue is what plays': [
     'GET /api/queues',
     'GET /api/queues/:person/:id',

@@ -16,7 +16,11 @@ t.test("playlists follow their owner's likes and ratings of albums and artists",
   const duck = file('Duck', { title: 'Duck', album: 'Farmyard', artist: 'Aunt Flo' });
   const frog = file('Frog', { title: 'Frog', album: 'Pond', artist: 'Aunt Flo' });
   const oaths = file('Oaths', { title: 'Oaths', album: 'After Dark', artist: 'Rex Grim' });
-  const library = libraryWith([duck, frog, { ...oaths, details: { ...oaths.details, releaseTypes: ['album', 'Live'] } }]);
+  const library = libraryWith([
+    duck,
+    frog,
+    { ...oaths, details: { ...oaths.details, releaseTypes: ['album', 'Live'] } },
+  ]);
   const { people } = peopleInMemory({
     knowsSong: () => true,
     library: () => library,

@@ -16,6 +16,8 @@ import { until } from '../../lab/until.ts';
 const SONGS = 24;
 const LIKED = 10;
 const DAY_MS = 86_400_000;
+/** Mixes of songs that haven't been analysed are only stored this long after a start. */
+const SETTLED_MS = 11 * 60_000;
 const KEYS = [...APP_MIXES.keys()];
 const [FORGOTTEN, NEW] = KEYS.map((key) => `pl-${key}`) as [string, string];
 
@@ -40,19 +42,15 @@ t.test('a chosen mix is one playlist on two days and on two computers', async (t
   const folders = await home(t);
   for (let i = 0; i < SONGS; i++) {
     const tags = { title: `Song ${i}`, artist: `Artist ${i}`, album: `Album ${i}`, genre: 'Folk' };
-    await writeFile(join(folders.music, `${i}.wav`), wav({ seconds: 12, frequency: 200 + 10 * i, tags }));
+    await writeFile(join(folders.music, `${i}.wav`), wav({ seconds: 1, frequency: 200 + 10 * i, tags }));
   }
   const clock = new SkippingClock();
   const withoutRole = { clock, roles: ['users', 'music'] } as const;
   let attic = await computer(t, 'attic', folders, { clock });
   let kitchen = await computer(t, 'kitchen', undefined, withoutRole);
 
-  const { suggestions, people } = await attic.peer.core.session();
-  await until(
-    'enough songs are analysed for mixes to be stored',
-    () => suggestions.describedSoFar.described,
-    (described) => described >= SONGS / 2,
-  );
+  await clock.skip(SETTLED_MS);
+  const { people } = await attic.peer.core.session();
   const liked = (await songsOf(attic.peer)).slice(0, LIKED).map(({ id }) => ({ what: 'song', id }) as const);
   await people.stars.star(profileNamed('Anna'), liked, clock.wall() - 90 * DAY_MS);
   const shown = await titlesInWebApp(attic);
@@ -90,6 +88,7 @@ t.test('a chosen mix is one playlist on two days and on two computers', async (t
   t.same(await readMix(kitchen), first, "after a restart, yesterday's mix stays while the music is offline");
 
   attic = await computer(t, 'attic', attic, { clock });
+  await clock.skip(SETTLED_MS);
   const { value: second } = await until(
     "the app gets today's mix",
     () => readMix(kitchen),

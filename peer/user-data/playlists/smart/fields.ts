@@ -25,7 +25,15 @@ export interface Facts extends Heard {
   readonly sharedRecording?: SongId | undefined;
   readonly file: Pick<
     Row,
-    'tags' | 'furtherDetails' | 'format' | 'durationMs' | 'sizeBytes' | 'bitrate' | 'changedSeconds' | 'cover'
+    | 'tags'
+    | 'albumTags'
+    | 'furtherDetails'
+    | 'format'
+    | 'durationMs'
+    | 'sizeBytes'
+    | 'bitrate'
+    | 'changedSeconds'
+    | 'cover'
   > & { readonly isExplicit?: boolean; readonly position?: number };
   /** The largest number of files that one computer has of the song. */
   readonly files: number;
@@ -150,7 +158,12 @@ export const FIELDS = {
   mood: { kind: 'text', words: 'mood', optional: true, of: (song) => details(song).moods },
   grouping: { kind: 'text', words: 'grouping', optional: true, of: (song) => details(song).groupings },
   work: { kind: 'text', words: 'work', optional: true, of: (song) => details(song).works },
-  releaseType: { kind: 'text', words: 'release type', optional: true, of: (song) => details(song).releaseTypes },
+  releaseType: {
+    kind: 'text',
+    words: 'release type',
+    optional: true,
+    of: ({ file }) => file.albumTags.releaseTypes ?? [],
+  },
   isrc: { kind: 'text', words: 'isrc', optional: true, of: (song) => details(song).isrcs },
   tagPath: { kind: 'text', words: 'tag path', of: tagPaths },
   codec: { kind: 'text', words: 'codec', of: ({ file }) => [file.format.codec] },

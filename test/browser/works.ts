@@ -35,7 +35,7 @@ appTest('works can be found and played, and plays have their times', async (t, w
         track,
         comments,
       };
-      await writeFile(join(where.music, `${track}.flac`), flac({ seconds: 30, frequency: 300 + track * 10, tags }));
+      await writeFile(join(where.music, `${track}.flac`), flac({ seconds: 30, audible: true, frequency: 300 + track * 10, tags }));
     }
   }
   const peer = await settledPeer(t, where);
@@ -81,7 +81,7 @@ appTest('works can be found and played, and plays have their times', async (t, w
   await shows(page, `${FIFTH}: ${MOVEMENTS[0]}`);
 
   await go(page, '/albums?q=masters');
-  await page.locator('.library-row').getByRole('button', { name: 'Play', exact: true }).click();
+  await page.getByRole('button', { name: 'Play Albums' }).click();
   await page.locator('.library-row').getByRole('button', { name: 'Pause' }).click();
   await page.locator('.player a[href="/playing"]').first().click();
   t.equal((await textsOf('.queue .song-title')).filter((title) => title.startsWith(CONCERTO)).length, 2);

@@ -89,7 +89,10 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     song('Kettle'),
     ...holding(/^/, menu(['Kettle'], '.playing-song')),
   ],
-  '/albums': holding(/Kitchen Window/, menu(ALBUM, 'main .tile a')),
+  '/albums': [
+    { at: '.library-bar button', name: 'Play Albums', outcome: ANY },
+    ...holding(/Kitchen Window/, menu(ALBUM, 'main .tile a')),
+  ],
   '/downloads': [
     ...playAndShuffle(PLAYLIST, download('/playlists')),
     ...playAndShuffle(ALBUM, download('/albums')),

@@ -103,7 +103,7 @@ export function Albums() {
       orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => sortBy(one)))}
     >
       {isRandom && <IconButton icon="shuffle" label={browse.reshuffle} onClick={drawOrder} />}
-      <PlayButton source={source} disabled={chosen.items.total.value === 0} play={play} isInRow />
+      <PlayButton source={source} disabled={chosen.items.total.value === 0} play={play} isOnCover />
     </ListPage>
   );
 }

@@ -7,6 +7,7 @@ import { EmptyState, LoadError } from '../../components/empty-state.tsx';
 import { history as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { day, timeOrDate } from '../../locales/format.ts';
+import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import './history.css';
 import { MostPlayed } from './most-played.tsx';
@@ -19,7 +20,11 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
     <SongList
       songs={songs.map(({ song, playedAtMs }) => ({ ...song, playedAtMs }))}
       source={{ name: words.recent, href: '/history' }}
-      more={({ playedAtMs }) => <span class="history-note soft small number">{timeOrDate(playedAtMs)}</span>}
+      detail={(song) => (
+        <>
+          <span class="history-note number">{timeOrDate(song.playedAtMs)}</span> · <ArtistLinks song={song} />
+        </>
+      )}
       heading={({ playedAtMs }, i) => {
         const later = songs[i - 1];
         return later && day(later.playedAtMs) === day(playedAtMs) ? undefined : day(playedAtMs);

@@ -40,6 +40,7 @@ type PlainReason =
   | 'partyFull'
   | 'hiddenAtParty'
   | 'alreadyPlaying'
+  | 'bookAtParty'
   | 'noCopyYet';
 
 /** The reasons whose texts need values. A value must reveal no more than the error's message does. */

@@ -5,9 +5,11 @@
 // Whoever takes part under a name that the house doesn't know is a guest, in open and private houses alike. A guest has
 // a limit on waiting songs, and gets no profile, so that the name is free again when the party is over.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
+import { isAudiobookGenre } from '../../lib/playback/resumable.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -77,6 +79,7 @@ const NO_PARTY: PartyState = {
 
 export class Party {
   readonly #options: PartyOptions;
+  readonly #starts = new SerialQueue();
 
   constructor(options: PartyOptions) {
     this.#options = options;
@@ -111,14 +114,18 @@ export class Party {
     });
   }
 
-  /** Starts a party. If one is already running, the songs are added to it instead. */
-  async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
+  /** Starts a party. If one is already running, nothing changes, so a start is harmless to repeat. */
+  begin(who: NamedProfile, start: PartyStart): Promise<Acknowledgement> {
+    return this.#starts.run(() => this.#begin(who, start));
+  }
+
+  async #begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
     const [first, ...others] = await this.#allowedVersions(songs, [who.profile]);
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
 
     const { people } = this.#options;
     const { queue } = await this.now();
-    if (queue !== undefined) return this.add(who, songs);
+    if (queue !== undefined) return people(({ party }) => party.fill(who.name, []));
 
     await this.#clear(who.name);
     await this.#change({ songs: [], playing: false });
@@ -131,6 +138,12 @@ export class Party {
    *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
   async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
     const { queue, waiting, there } = await this.#requireParty();
+    const library = await this.#options.library();
+    if (songs.some((song) => library.song(song)?.genres.some(({ text }) => isAudiobookGenre(text))))
+      throw new PeerError('BAD_USAGE', "audiobooks and podcasts can't be requested at a party", {
+        reason: 'bookAtParty',
+      });
+
     const guest = await this.#options.people((people) => guestFor(people, who));
     const own = waiting.filter(({ by }) => comparable(by) === who.profile).length;
     if (guest && own + songs.length > guest.songsMax)
@@ -215,10 +228,11 @@ export class Party {
   }
 
   /** Admits a guest, who has the link but no account.
-   *  @throws PeerError FORBIDDEN, EXISTS, TOO_LARGE */
-  async enter(typed: string, key: string): Promise<PartyPass> {
+   *  @param key undefined in an open house, which asks for none
+   *  @throws PeerError BAD_USAGE, FORBIDDEN, EXISTS, TOO_LARGE */
+  async enter(typed: string, key: string | undefined): Promise<PartyPass> {
     const { queue, link } = await this.now();
-    if (queue === undefined || link?.key !== key) throw expiredLink();
+    if (queue === undefined || link === undefined || (key !== undefined && key !== link.key)) throw expiredLink();
 
     return this.#options.people(async (people) => {
       const { name } = await admit(people, typed, link);
@@ -322,7 +336,8 @@ async function admit({ party, profiles }: People, typed: string, link: PartyLink
   const who = profiles.named(typed);
   const guests = party.guests();
   profiles.checkDistinct(who.profile);
-  const isTaken = guests.some(({ name }) => visibleForm(name) === visibleForm(who.profile));
+  const present = [link.startedBy, UNNAMED_PROFILE, PARTY.name, ...guests.map(({ name }) => name)];
+  const isTaken = present.some((name) => visibleForm(name) === visibleForm(who.profile));
   if (isTaken || profiles.isUsed(typed))
     throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
   if (guests.length >= GUESTS_MAX)
@@ -333,7 +348,7 @@ async function admit({ party, profiles }: People, typed: string, link: PartyLink
   return guest;
 }
 
-/** Finds the guest who is requesting or voting. An open house asks nobody for a pass, so its guests are admitted here.
+/** Finds the guest who is requesting or voting. An open house needs no pass, so a newcomer is admitted here.
  *  @returns undefined for the people of the house
  *  @throws PeerError EXISTS, FORBIDDEN, TOO_LARGE */
 async function guestFor(people: People, who: NamedProfile): Promise<PartyGuest | undefined> {

@@ -1,6 +1,7 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
-import { PeerError } from '../../../lib/errors.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { playbackAccessOf } from '../auth/playback-access.ts';
@@ -9,6 +10,9 @@ import { written } from '../shared.ts';
 
 /** The most songs that a search returns. */
 const FOUND = 10;
+/** A search leaves out books, whose chapters may fill many pages of results. */
+const SEARCH_PAGE = 50;
+const SEARCHED_MAX = 1_000;
 /** A search waits this long for the progress of each running scan. */
 const SCANS_MS: Millis = 250;
 
@@ -63,14 +67,18 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
 
     // Party guests can't call the usual route for scans, so they get the running scans here.
     const scans = (await core.scans.list(SCANS_MS)).filter(({ online }) => online);
-    const { songs } = await call.scope.songs.search(words, { limit: FOUND, offset: 0 });
+    const songs: SongJson[] = [];
+    for (let offset = 0; songs.length < FOUND && offset < SEARCHED_MAX; offset += SEARCH_PAGE) {
+      const page = await call.scope.songs.search(words, { limit: SEARCH_PAGE, offset });
+      songs.push(...page.songs.filter(({ genre }) => !genre.some(isAudiobookGenre)).slice(0, FOUND - songs.length));
+      if (page.songs.length < SEARCH_PAGE) break;
+    }
     return { songs, ...(scans.length > 0 && { scans }) };
   },
 
   'POST /api/party/enter': async ({ body, core, persons, reply }) => {
-    if (core.open) throw new PeerError('BAD_USAGE', 'this house is open, so no invitation is needed');
-    const guest = await core.party.enter(body.name, body.key);
-    reply.header('set-cookie', persons.cookieOf(core.logins.passOf(guest)));
+    const guest = await core.party.enter(body.name, core.open ? undefined : body.key);
+    if (!core.open) reply.header('set-cookie', persons.cookieOf(core.logins.passOf(guest)));
     return { ok: true };
   },
 

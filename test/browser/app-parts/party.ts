@@ -109,6 +109,8 @@ appTest('a party on an open network', async (t, watch) => {
   });
 
   await t.test('a phone joins from Home', async () => {
+    // A like makes Ben one of the house's people, who get the host's controls.
+    await ask('/api/stars', { profile: 'Ben', songs: [(await ask('/api/search?q=tide')).songs[0].id], starred: true });
     await watch.visit(url, { name: 'Ben', page: phone });
     await phone.getByRole('link', { name: 'Join the party' }).click();
     await phone.getByRole('region', { name: 'Now playing' }).getByText('Opener').waitFor();

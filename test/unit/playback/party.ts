@@ -5,7 +5,7 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { PARTY_QUEUE, type WaitingSong } from '../../../peer/user-data/party.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/parts/house-in-memory.ts';
+import { BOOK, houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/parts/house-in-memory.ts';
 import { until } from '../../lab/until.ts';
 
 const NAMES = ['one', 'two', 'three', 'four', 'five'];
@@ -49,6 +49,29 @@ t.test('songs with more votes come first, and then those that were added first',
   t.equal(await shown(house), '(one) four two');
   await t.rejects(party.vote(anna, THREE, true), { code: 'NOT_FOUND' });
   await t.rejects(party.add(ben, [ONE]), { code: 'EXISTS' }, 'not the song that plays');
+});
+
+t.test('starting a party again changes nothing, even in the same moment', async (t) => {
+  const house = houseInMemory(t);
+  const start = () => house.party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  const linkAfterStart = () => start().then(async () => (await house.party.now()).link);
+  const [first, second] = await Promise.all([linkAfterStart(), linkAfterStart()]);
+  t.strictSame(second, first);
+  await house.party.add(ben, [FOUR]);
+  await start();
+  t.equal(await shown(house), '(one) four two three');
+});
+
+t.test('an open house checks the name of a guest, and books are refused', async (t) => {
+  const { party } = houseInMemory(t);
+  await t.rejects(party.enter('Mia', undefined), { code: 'FORBIDDEN' });
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  await party.enter('Mia', undefined);
+  for (const name of ['  ', 'x'.repeat(70)]) await t.rejects(party.enter(name, undefined), { code: 'BAD_USAGE' });
+  for (const name of ['anna', ' MIA', 'Guest']) await t.rejects(party.enter(name, undefined), { code: 'EXISTS' });
+  await t.rejects(party.enter('Ida', ''), { code: 'FORBIDDEN' });
+  await t.rejects(party.add(profileNamed('Mia'), [BOOK]), { code: 'BAD_USAGE' });
+  t.match(await party.now(), { waiting: { length: 0 }, guests: { length: 1 } });
 });
 
 t.test('requests play before the filler, however many votes the filler has', async (t) => {

@@ -51,6 +51,7 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   partyFull: 'This party is full.',
   partySongLimit: ({ max }) => `You can have ${max} songs in the queue at a time. Give the others a turn.`,
   hiddenAtParty: 'Someone at the party has hidden this song.',
+  bookAtParty: "Audiobooks and podcasts can't be requested at a party.",
   alreadyPlaying: 'That song is playing right now.',
   noCopyYet: 'Some songs have no copy yet. Try again in a moment.',
 };

@@ -50,6 +50,7 @@ export const errorReasons: Texts['errorReasons'] = {
   partyFull: 'La fiesta está completa.',
   partySongLimit: ({ max }) => `Puedes tener ${max} canciones en la cola a la vez. Deja turno a los demás.`,
   hiddenAtParty: 'Alguien de la fiesta ha ocultado esta canción.',
+  bookAtParty: 'En una fiesta no se pueden pedir audiolibros ni pódcasts.',
   alreadyPlaying: 'Esa canción está sonando ahora mismo.',
   noCopyYet: 'Algunas canciones aún no tienen copia. Inténtalo de nuevo en un momento.',
 };

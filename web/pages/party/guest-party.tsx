@@ -7,7 +7,7 @@ import { pollWhileVisible } from '../../api/visibility.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { Logo } from '../../widgets/layout/logo.tsx';
 import { PartyPage } from './party-page.tsx';
-import { party } from '../../state/player/party.ts';
+import { isInvited, party } from '../../state/player/party.ts';
 import { NamePrompt } from './name-prompt.tsx';
 import { partyPage as words } from '../../locales/later-texts.ts';
 import { party as partyWords } from '../../locales/texts.ts';
@@ -25,6 +25,8 @@ async function look(): Promise<void> {
     party.value = now;
     hasEnded.value = now.queue === null;
     isLetIn.value = true;
+    // A reload must not offer to join again once the party has ended.
+    if (now.you !== null && location.hash !== '') history.replaceState(null, '', '/party');
   } catch (error) {
     if (!(error instanceof ApiError)) return;
     hasEnded.value = (await api('GET /api/party/ended').catch(() => undefined))?.hasEnded ?? false;
@@ -40,8 +42,6 @@ async function knock(): Promise<void> {
 
 async function enter(name: string, key: string): Promise<void> {
   await api('POST /api/party/enter', { body: { name, key } });
-  // A reload must not offer to join again once the party has ended.
-  history.replaceState(null, '', '/party');
   await knock();
 }
 
@@ -59,7 +59,7 @@ function GuestView() {
 
   if (isLetIn.value === undefined) return null;
   if (isLetIn.value && !hasEnded.value) return <PartyPage />;
-  if (link !== '' && !wasIn.current) return <NamePrompt onEnter={(name) => enter(name, link)} />;
+  if (link !== '' && !wasIn.current && !isInvited) return <NamePrompt onEnter={(name) => enter(name, link)} />;
   if (hasEnded.value) return <EmptyState isPage title={partyWords.ended} text={words.endedMore} />;
   return (
     <EmptyState isPage title={words.isOver} text={words.isOverMore}>

@@ -1,6 +1,5 @@
 // Asks for a name, so that requests and votes can be told apart.
-import { useSignal } from '@preact/signals';
-import { errorMessage } from '../../components/error-message.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { partyPage as words } from '../../locales/later-texts.ts';
 import { party as partyWords } from '../../locales/texts.ts';
 
@@ -10,11 +9,11 @@ interface PorchProps {
 }
 
 export function NameForm({ action, onEnter }: PorchProps & { readonly action: string }) {
-  const trouble = useSignal('');
+  const { attempt, fault } = useAttempt();
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get('name'));
-    await onEnter(name).catch((error: unknown) => (trouble.value = errorMessage(error)));
+    await attempt(() => onEnter(name));
   };
   return (
     <>
@@ -32,7 +31,7 @@ export function NameForm({ action, onEnter }: PorchProps & { readonly action: st
         </label>
         <button class="button main">{action}</button>
       </form>
-      {trouble.value !== '' && <p role="alert">{trouble.value}</p>}
+      {fault}
     </>
   );
 }

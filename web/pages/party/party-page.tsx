@@ -1,5 +1,7 @@
 // The party page: the invitation, the current song, and the upcoming songs with their votes.
 import { useSignal, useSignalEffect } from '@preact/signals';
+import { folded } from '../../../lib/typed-names.ts';
+import { api } from '../../api/client.ts';
 import { setProfile, hasName } from '../../api/session.ts';
 import { Person } from '../../components/person.tsx';
 import { queueSync } from '../../state/player/moves.ts';
@@ -42,6 +44,13 @@ function Header() {
   );
 }
 
+/** An open house needs no key, but the name is checked as in a private one. */
+async function enterAsGuest(name: string): Promise<void> {
+  await api('POST /api/party/enter', { body: { name, key: '' } });
+  party.value = await api('GET /api/party');
+  setProfile(folded(name));
+}
+
 export function PartyPage() {
   // The player of whoever starts a party switches to the party's queue as soon as that queue arrives.
   const hasJustStarted = useSignal(false);
@@ -57,7 +66,7 @@ export function PartyPage() {
   const { queue, playing } = party.value;
   if (queue === null) return <StartParty onStarted={() => (hasJustStarted.value = true)} />;
   // Without names, everybody's votes would count as one.
-  if (!hasName.value) return <NamePrompt onEnter={async (name) => setProfile(name)} />;
+  if (!hasName.value) return <NamePrompt onEnter={enterAsGuest} />;
   return (
     <section class="party">
       <Header />

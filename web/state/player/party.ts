@@ -6,7 +6,7 @@ import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { afterPlayingChanges, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isGuest, hasAccess, profile } from '../../api/session.ts';
+import { isGuest, hasAccess, hasName, profile, profiles, session } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { queueSync } from './moves.ts';
 import { isSame, isSameName, queues, shown } from './shared-queue.ts';
@@ -31,8 +31,17 @@ export const OPEN_INVITATION = 'guest';
 /** Whether the page was opened with such an invitation. It then shows only the party. */
 export const isInvited = currentAddress().pathname === '/party' && location.hash === `#${OPEN_INVITATION}`;
 
+/** In an open house, a guest can also open the whole app, and is only known by name. */
+function isPartyGuest(): boolean {
+  const { guests, startedBy } = party.value;
+  if (!session.value?.open || session.value.owner || !hasName.value || startedBy === null) return false;
+  const isMe = ({ name }: { readonly name: string }): boolean => isSameName(name, profile.value);
+  // A guest who was removed is no longer listed, but is still unknown to the house.
+  return guests.some(isMe) || ![startedBy, ...profiles.value].some(isMe);
+}
+
 /** True if this person may begin a party, end it, and take songs out. */
-export const mayChange = computed(() => hasAccess.value && !isGuest.value && !isInvited);
+export const mayChange = computed(() => hasAccess.value && !isGuest.value && !isInvited && !isPartyGuest());
 
 export const refreshParty = oneAtATime(async () => {
   const before = party.peek().queue;

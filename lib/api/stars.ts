@@ -63,6 +63,7 @@ export const starRoutes = {
         artists: artistIds,
         networkTag,
         at: { ...time, description: 'When this was done. Default: now.' },
+        isUndo: { ...flag, description: 'True to give likes that were just removed their dates back' },
       },
     ),
     bodyBytesMax: 3 * HTTP_BODY_BYTES_MAX,

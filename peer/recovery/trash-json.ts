@@ -23,6 +23,13 @@ interface Context {
   readonly page: <T>(songs: readonly T[]) => readonly T[];
 }
 
+/** The names that people have given a song, which are the ones that they look for. */
+function editedNames(id: SongId, library: Library): Partial<DeletedSongJson> {
+  const correction = library.correctionOf(id) ?? {};
+  const fields = ['title', 'artist', 'album', 'albumArtist'] as const;
+  return Object.fromEntries(fields.flatMap((field) => (correction[field] ? [[field, correction[field]]] : [])));
+}
+
 function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJson {
   const { id, deletedAtMs, bytes, copiers, vanished, isLeftOut, wipedTags: tags } = song;
   const entry = library.entry(id);
@@ -36,6 +43,7 @@ function toJson(song: DeletedSong, { library, isOnline }: Context): DeletedSongJ
     album,
     albumArtist: (track ?? entry)?.albumCredit.text ?? '',
     ...(tags && { title: tags.title, artist: tags.artist, album: tags.album, albumArtist: tags.albumArtist }),
+    ...editedNames(id, library),
     format: entry?.format.suffix ?? '',
     bytes,
     deletedAtMs,
@@ -80,9 +88,10 @@ function uploadedSongs(context: Context): DeletedSongJson[] {
   const songs = uploaded
     .toSorted((a, b) => b.deletedAtMs - a.deletedAtMs)
     .map((kept): DeletedSongJson => {
-      const { computer, fileOf: _, ...song } = kept;
+      const { computer, fileOf, ...song } = kept;
+      const names = editedNames((fileOf ?? song.id) as SongId, context.library);
       const copy = isOnline(computer) ? 'online' : 'offline';
-      return { ...song, copy, replaced: false, tagsOnly: false, ...originOf(kept, context) };
+      return { ...song, ...names, copy, replaced: false, tagsOnly: false, ...originOf(kept, context) };
     });
   return search === undefined ? songs : searchTrash(songs, search);
 }

@@ -15,6 +15,34 @@ export interface NamedStar {
 const namedStars = (marks: Marks, profile: Profile, what: Thing['what']): readonly NamedStar[] =>
   marks.of(profile, what).map(({ id, name, number }) => ({ id, name, at: number }));
 
+/** The number of removed stars whose dates are remembered for an undo. */
+const REMOVED_MAX = 10_000;
+
+function starringActions(marks: Marks) {
+  /** The dates of the stars that were last removed on this computer, by person and thing. */
+  const removed = new Map<string, WallClock>();
+
+  return {
+    /** Stars some things. A thing that has a star already keeps its date, and the star is written again.
+     *  @throws PeerError NOT_FOUND for songs that nobody has */
+    star: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
+      marks.put(who, things, (time, before) => before ?? time, at),
+
+    /** Like `star`, but a star that was just removed gets its date back, and so its place in the list. */
+    starAgain: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
+      marks.put(who, things, (time, before, id) => before ?? removed.get(`${who.profile} ${id}`) ?? time, at),
+
+    unstar(who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> {
+      if (removed.size > REMOVED_MAX) removed.clear();
+      for (const { id } of things) {
+        const date = marks.get(who.profile, id)?.number;
+        if (date !== undefined) removed.set(`${who.profile} ${id}`, date);
+      }
+      return marks.remove(who, things, at);
+    },
+  };
+}
+
 export const stars = defineMarks({
   kind: 'star',
   value: MARK,
@@ -43,12 +71,6 @@ export const stars = defineMarks({
     /** Number of all stars that a person gave. */
     count: (profile: Profile): number => marks.of(profile).length,
 
-    /** Stars some things. A thing that has a star already keeps its date, and the star is written again.
-     *  @throws PeerError NOT_FOUND for songs that nobody has */
-    star: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
-      marks.put(who, things, (time, before) => before ?? time, at),
-
-    unstar: (who: NamedProfile, things: readonly Thing[], at?: WallClock): Promise<Acknowledgement> =>
-      marks.remove(who, things, at),
+    ...starringActions(marks),
   }),
 });

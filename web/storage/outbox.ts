@@ -46,6 +46,7 @@ type Change =
       readonly kind: 'songs' | 'albums' | 'artists';
       readonly ids: readonly string[];
       readonly starred: boolean;
+      readonly isUndo?: true | undefined;
       readonly at: number;
     };
 

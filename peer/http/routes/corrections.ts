@@ -104,6 +104,8 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   },
 
   'POST /api/corrections': async ({ body: { profile: _, songs: ids, cover, ...fields }, who, core, scope }) => {
+    if ([fields.title, fields.album].some((name) => name && name.trim() === ''))
+      throw new PeerError('BAD_USAGE', "a title or an album's name needs more than spaces", { reason: 'invalidName' });
     await checkLimit({ core, scope }, ids);
     const picture = cover === undefined ? undefined : await coverFrom(core, cover);
     return core.people(({ corrections }) => corrections.correct(who, ids, { ...fields, picture }));

@@ -54,6 +54,6 @@ export const starHandlers: Handlers<typeof starRoutes> = {
     if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things, body.at)));
     // A phone may report a like from before its person was limited, so the whole library is searched.
     const named = await withNames((await core.session()).library, things);
-    return written(core.people(({ stars }) => stars.star(who, named, body.at)));
+    return written(core.people(({ stars }) => (body.isUndo ? stars.starAgain : stars.star)(who, named, body.at)));
   },
 };

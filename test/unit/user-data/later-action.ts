@@ -51,6 +51,18 @@ async function meet(...computers: ReturnType<typeof computer>[]): Promise<void> 
   }
 }
 
+t.test('undoing an unlike gives a song its place back, and liking it anew puts it on top', async (t) => {
+  const { stars, likes } = computer('a');
+  await stars.star(anna, [song]);
+  await stars.star(anna, [other]);
+  await stars.unstar(anna, [song]);
+  await stars.starAgain(anna, [song]);
+  t.strictSame(await likes(), [other.id, song.id]);
+  await stars.unstar(anna, [song]);
+  await stars.star(anna, [song]);
+  t.strictSame(await likes(), [song.id, other.id]);
+});
+
 t.test('the later of two actions made apart wins, also after a restart and for backups', async (t) => {
   const busy = computer('a');
   const quiet = computer('b');

@@ -18,6 +18,7 @@ export const downloads = {
   removeMore: 'You’re offline, so you can’t download it again until you’re back home.',
   removeAction: 'Remove',
   removed: 'Download removed',
+  clearAhead: 'Clear stored queue',
   used: (size: string) => `${size} on this device, including songs stored for the queue`,
   checking: 'Checking downloads… They don’t work if your browser blocks storage.',
   full: 'This device can’t store more music. Free up space, remove a download or choose a lower quality.',

@@ -122,6 +122,7 @@ export const correctPage = {
     `${{ title: 'Title', artist: 'Artist', track: 'Track number' }[field]} of “${song}”`,
   isBook: 'This is an audiobook or podcast',
   different: 'Multiple values',
+  notBlank: 'A name needs more than spaces',
   numberOnly: 'Enter a number with up to four digits',
   was: 'Previously:',
   otherCover: 'Change cover',

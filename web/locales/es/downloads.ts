@@ -18,6 +18,7 @@ export const downloads: typeof english.downloads = {
   removeMore: 'No tienes conexión, así que no podrás repetir la descarga hasta que vuelvas a casa.',
   removeAction: 'Eliminar',
   removed: 'Descarga eliminada',
+  clearAhead: 'Borrar la cola guardada',
   used: (size) => `${size} en este dispositivo, incluidas las canciones guardadas para la cola`,
   checking: 'Comprobando las descargas… No funcionan si tu navegador bloquea el almacenamiento.',
   full: 'Este dispositivo no puede guardar más música. Libera espacio, elimina una descarga o elige una calidad menor.',

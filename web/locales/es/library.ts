@@ -117,6 +117,7 @@ export const correctPage: Texts['correctPage'] = {
   fieldOf: (field, song) => `${{ title: 'Título', artist: 'Artista', track: 'Número de pista' }[field]} de «${song}»`,
   isBook: 'Es un audiolibro o un pódcast',
   different: 'Varios valores',
+  notBlank: 'Un nombre no puede tener solo espacios',
   numberOnly: 'Escribe un número de hasta cuatro cifras',
   was: 'Antes:',
   otherCover: 'Cambiar portada',

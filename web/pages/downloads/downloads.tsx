@@ -97,6 +97,11 @@ function Content({ filter }: { readonly filter: string }): VNode {
         </p>
       )}
       <p class="soft">{words.used(size([...active.audio.values()].reduce((sum, { blob }) => sum + blob.size, 0)))}</p>
+      {active.clearable().length > 0 && (
+        <div>
+          <Button onClick={() => void active.clear(active.clearable()).catch(showError)}>{words.clearAhead}</Button>
+        </div>
+      )}
       {lists.length === 0 && <NoDownloads />}
       {lists.length > 0 && shown.length === 0 && <NoMatches text={filter} />}
       <ul>

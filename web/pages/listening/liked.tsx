@@ -58,7 +58,9 @@ export function Liked() {
               play={(isShuffled) => playSongs(shown, { source, isShuffled })}
             />
             <DownloadButton source={LIKED} />
-            {songs.length > 0 && <ViewToggle isSorted={sort !== 'added'} onClose={() => setFilter('')} />}
+            {songs.length > 0 && (
+              <ViewToggle isSorted={sort !== 'added'} isFiltered={filter !== ''} onClose={() => setFilter('')} />
+            )}
           </div>
         </div>
       </section>

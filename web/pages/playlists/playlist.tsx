@@ -75,7 +75,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
 
   return (
     <>
-      <Head about={about} onView={(view) => playlist.show(view)} />
+      <Head about={about} isFiltered={playlist.view.value.q !== undefined} onView={(view) => playlist.show(view)} />
       {about.songs > 0 && <ViewBar playlist={playlist} isSmart={about.rules !== undefined} />}
       {about.songs === 0 ? (
         <Empty about={about} />
@@ -91,7 +91,13 @@ function OnePlaylist({ id }: { readonly id: string }) {
   );
 }
 
-function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onView: (view: View) => void }) {
+interface HeadProps {
+  readonly about: ViewedPlaylist;
+  readonly isFiltered: boolean;
+  readonly onView: (view: View) => void;
+}
+
+function Head({ about, isFiltered, onView }: HeadProps) {
   usePageTint(about.cover ?? about.covers?.[0]);
 
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
@@ -190,7 +196,13 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
               {words.changeRules}
             </a>
           )}
-          {songs > 0 && <ViewToggle isSorted={Boolean(view?.sort)} onClose={() => onView({ ...view, q: undefined })} />}
+          {songs > 0 && (
+            <ViewToggle
+              isSorted={Boolean(view?.sort)}
+              isFiltered={isFiltered}
+              onClose={() => onView({ ...view, q: undefined })}
+            />
+          )}
           <IconButton
             icon="more"
             label={words.moreAbout(name)}

@@ -136,16 +136,24 @@ export class Downloader {
     await this.#listsChanged();
 
     // The queue's songs are usually kept, but a book may stay paused in the player for months.
-    if (!isPlaying.peek() || !playsHere.peek()) {
-      const listed = new Set(this.#songsOf(this.lists.peek()).map(({ id }) => id));
-      const ids = songs.map(({ id }) => id).filter((id) => !listed.has(id));
-      await store.delete('audio', ids);
-      batch(() => ids.forEach((id) => this.audio.delete(id)));
-      this.#tabs.postMessage('');
-    }
+    const unlisted = new Set(this.clearable());
+    await this.clear(songs.map(({ id }) => id).filter((id) => unlisted.has(id)));
 
     if (isPlayerTab.peek()) await this.#deleteUnwanted();
     this.retry();
+  }
+
+  /** The stored songs that no download needs. There are none during playback, which would store them again. */
+  clearable(): string[] {
+    if (isPlaying.value && playsHere.value) return [];
+    const listed = new Set(this.#songsOf(this.lists.value).map(({ id }) => id));
+    return [...this.audio.keys()].filter((id) => !listed.has(id));
+  }
+
+  async clear(ids: readonly string[]): Promise<void> {
+    await this.owner.store.delete('audio', ids);
+    batch(() => ids.forEach((id) => this.audio.delete(id)));
+    this.#tabs.postMessage('');
   }
 
   retry(): void {

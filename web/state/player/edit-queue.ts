@@ -8,9 +8,9 @@ import { withAllowed } from './explicit.ts';
 import { isAmong, recordingOf } from './hidden-songs.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
 import { moveInQueue, queueSync } from './moves.ts';
-import { begin, quietly, current, playTracker, isPlaying, queue } from './now.ts';
+import { begin, quietly, current, playTracker, isPlaying, queue, secondsNow } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
-import { next, playSongs } from './player.ts';
+import { jumpToPlace, next, playSongs } from './player.ts';
 import { autoplayed, currentOf, type Entry, withUpdate } from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { isMine, shown } from './shared-queue.ts';
@@ -63,7 +63,7 @@ function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, messa
 }
 
 /** @param some in the order of the queue
- *  @returns a function that puts them back, or undefined if nothing was removed */
+ *  @returns a function that puts them back and returns to the one that was playing, or undefined if nothing was removed */
 function takeOut(some: readonly Entry[]): (() => void) | undefined {
   const { entries } = queue.peek();
   const putBack = (entry: Entry): void => {
@@ -74,7 +74,13 @@ function takeOut(some: readonly Entry[]): (() => void) | undefined {
     const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
     edit({ insert }, [entry.song]);
   };
-  return removeEntries(some.map(({ id }) => id)) ? () => some.forEach(putBack) : undefined;
+  const left = some.find((entry) => entry === currentOf(queue.peek()));
+  const seconds = secondsNow();
+  const undo = (): void => {
+    some.forEach(putBack);
+    if (left && edits.indexOfEntry(queue.peek().entries, left.id) >= 0) jumpToPlace({ entry: left, seconds });
+  };
+  return removeEntries(some.map(({ id }) => id)) ? undo : undefined;
 }
 
 /** A queue skips hidden songs by itself, except those that were picked. Hiding a song afterwards takes the pick back.

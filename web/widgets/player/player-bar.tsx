@@ -1,4 +1,5 @@
 // The player at the foot of every page.
+import { status } from '../../api/status.ts';
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { elsewhere, speakerProblem, volumeDevice } from '../../state/player/devices.ts';
@@ -61,7 +62,7 @@ const Nothing = () => (
     <span class="cover" />
     <div class="cut">
       <strong class="cut">{words.nothing}</strong>
-      <span class="soft small cut">{hasMusic() ? words.anyMusic : words.noMusic}</span>
+      <span class="soft small cut">{hasMusic() ? words.anyMusic : status.value && words.noMusic}</span>
     </div>
   </div>
 );

@@ -3,32 +3,37 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { ApiError } from '../../api/client.ts';
 import { errorMessage } from '../error-message.ts';
+import { holdTap } from '../taps.ts';
+import './forms.css';
 
 /** More specific messages, by error code. */
 export type Reasons = Readonly<Record<string, string>>;
 
 export interface Attempt {
   readonly isBusy: boolean;
-  /** Does one thing at a time. @returns whether it was done */
+  /** The control that was tapped is held until the work has ended. @returns whether it was done */
   readonly attempt: (work: () => Promise<unknown>, reasons?: Reasons) => Promise<boolean>;
   /** Why the latest attempt failed. */
   readonly fault: VNode | null;
 }
 
 export function useAttempt(): Attempt {
-  const isBusy = useSignal(false);
+  const running = useSignal(0);
   const reason = useSignal('');
   const attempt = async (work: () => Promise<unknown>, reasons: Reasons = {}): Promise<boolean> => {
-    if (isBusy.value) return false;
-    isBusy.value = true;
+    running.value += 1;
     reason.value = '';
     try {
-      await work();
+      const answer = work();
+      holdTap(answer);
+      await answer;
+      return true;
     } catch (error) {
       reason.value = (error instanceof ApiError && reasons[error.code]) || errorMessage(error);
+      return false;
+    } finally {
+      running.value -= 1;
     }
-    isBusy.value = false;
-    return reason.value === '';
   };
   const fault =
     reason.value === '' ? null : (
@@ -36,5 +41,5 @@ export function useAttempt(): Attempt {
         {reason.value}
       </p>
     );
-  return { isBusy: isBusy.value, attempt, fault };
+  return { isBusy: running.value > 0, attempt, fault };
 }

@@ -21,7 +21,7 @@ interface Question extends MayWorkOffline {
 }
 
 export function AskSheet({ title, text, items, action, isHarmless, worksOffline, act, children }: Question): VNode {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const agree = async (): Promise<void> => {
     if (await attempt(act)) closeSheet();
   };
@@ -40,7 +40,7 @@ export function AskSheet({ title, text, items, action, isHarmless, worksOffline,
       {children}
       {fault}
       <div class="line wrap">
-        <Button class={isHarmless ? 'main' : 'bad'} aria-disabled={isBusy} onClick={() => void agree()}>
+        <Button class={isHarmless ? 'main' : 'bad'} onClick={() => void agree()}>
           {action}
         </Button>
         <Button onClick={closeSheet}>{words.cancel}</Button>

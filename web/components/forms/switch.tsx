@@ -1,6 +1,7 @@
 // A setting that is on or off.
 import type { VNode } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useMemo } from 'preact/hooks';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { type Reasons, useAttempt } from './attempt.tsx';
 
 interface Props {
@@ -16,6 +17,8 @@ interface Props {
 
 export function Switch({ label, name, hint, isOn, isDisabled, save, reasons }: Props): VNode {
   const { attempt, fault } = useAttempt();
+  // Every tap counts, so the computer has to receive them in order.
+  const saves = useMemo(() => new SerialQueue(), []);
   const hintId = useId();
   return (
     <div class="setting-switch">
@@ -28,7 +31,9 @@ export function Switch({ label, name, hint, isOn, isDisabled, save, reasons }: P
           aria-describedby={hint ? hintId : undefined}
           checked={isOn}
           disabled={isDisabled}
-          onChange={({ currentTarget: { checked } }) => void attempt(async () => save(checked), reasons)}
+          onChange={({ currentTarget: { checked } }) =>
+            void attempt(() => saves.run(async () => save(checked)), reasons)
+          }
         />
         {label}
       </label>

@@ -59,7 +59,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   const { query, route } = useLocation();
   const typedName = useSignal<string | undefined>(undefined);
   const nameNow = (): string => typedName.value ?? existing?.name ?? (query['name'] || words.newName);
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
 
   const owner = existing?.owner ?? profile.value;
   const draft = rules.value;
@@ -132,7 +132,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
         <LimitAndOrder rules={draft} onChange={change} />
         {fault}
         <div class="line editor-foot">
-          <Button type="submit" class="main" aria-disabled={isBusy}>
+          <Button type="submit" class="main">
             {words.save}
           </Button>
           <a class="button" href={backHref}>

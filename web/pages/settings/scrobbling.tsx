@@ -36,7 +36,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
   const typed = useSignal({ token: '', apiKey: '', apiSecret: '', url: link?.url ?? '' });
   const approveUrl = useSignal<string | null>(null);
   const isUnapproved = useSignal(false);
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
 
   const connect = async (): Promise<void> => {
     const who = { profile: profile.value };
@@ -90,7 +90,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
         )}
         <p class="soft small">{words.storedOn(computer)}</p>
         {fault ?? (isUnapproved.value && <p role="alert">{words.unapproved}</p>)}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
+        <Button type="submit" class="main">
           {approveUrl.value ? words.finish : words.connect}
         </Button>
       </form>

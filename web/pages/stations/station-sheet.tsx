@@ -12,7 +12,7 @@ import { addStation } from './add-station.ts';
 export function StationSheet({ station }: { readonly station?: StationJson }): VNode {
   const { name = '', url = '', homePage = '' } = station ?? {};
   const typed = useSignal({ name, url, homePage });
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const save = (event: Event): void => {
     event.preventDefault();
     void attempt(async () => {
@@ -39,7 +39,7 @@ export function StationSheet({ station }: { readonly station?: StationJson }): V
           </label>
         ))}
         {fault}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
+        <Button type="submit" class="main">
           {words.save}
         </Button>
       </form>

@@ -40,15 +40,13 @@ export function askToDelete(songs: readonly DeletedSongJson[], { isWholeTrash = 
 
 /** Deletes the songs that match the search, or all of them if it is empty. */
 export function EmptyTrashButton({ search }: { readonly search: string }): VNode {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const isWholeTrash = search === '';
   const ask = async (): Promise<void> =>
     askToDelete(await readTrash({ api }, isWholeTrash ? {} : { q: search }), { isWholeTrash });
   return (
     <>
-      <Button aria-disabled={isBusy} onClick={() => void attempt(ask)}>
-        {isWholeTrash ? words.empty : words.deleteMatches}
-      </Button>
+      <Button onClick={() => void attempt(ask)}>{isWholeTrash ? words.empty : words.deleteMatches}</Button>
       {fault}
     </>
   );

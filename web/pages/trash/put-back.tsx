@@ -27,7 +27,6 @@ export function PutBackButton({ name, songs }: Props): VNode {
       <Button
         class={name === undefined ? 'main' : ''}
         aria-label={name && words.putBackNamed(name)}
-        aria-disabled={isBusy}
         onClick={() => void attempt(run, { NOT_FOUND: words.notInTrash })}
       >
         {isBusy ? words.puttingBack : label}

@@ -15,15 +15,13 @@ async function download(name: string): Promise<void> {
 export const hasOwnData = (): boolean => !isGuest.value && Boolean(session.value?.open || session.value?.user);
 
 export function DownloadOwnData(): VNode | null {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   if (!hasOwnData()) return null;
   const start = (): void => void attempt(() => download(profile.value), { NOT_FOUND: words.noOwnData });
   return (
     <>
       <div class="line">
-        <Button aria-disabled={isBusy} onClick={start}>
-          {words.downloadOwn}
-        </Button>
+        <Button onClick={start}>{words.downloadOwn}</Button>
       </div>
       <p class="small soft">{words.downloadOwnMore}</p>
       {fault}

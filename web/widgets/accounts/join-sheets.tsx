@@ -114,15 +114,13 @@ export const openJoinNearby = (nearby: Nearby): void => openSheet(<JoinNearbyShe
 
 /** The two ways on for a closed computer. */
 export function JoinOrStayOpen({ nearby }: { readonly nearby: Nearby }): VNode {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const join = (): void => (nearby.length > 0 ? openJoinNearby(nearby) : openJoinByCode());
   const stayOpen = (): void => void attempt(() => apiHere('POST /api/network/open', { body: {} }));
   return (
     <div class="line wrap">
       <Button onClick={join}>{access.add(computerName())}</Button>
-      <Button aria-disabled={isBusy} onClick={stayOpen}>
-        {goPrivate.stayOpen}
-      </Button>
+      <Button onClick={stayOpen}>{goPrivate.stayOpen}</Button>
       {fault}
     </div>
   );

@@ -17,7 +17,7 @@ async function logIn(form: FormData): Promise<void> {
 }
 
 function LoginSheet(): VNode {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   return (
     <Sheet title={logins.logIn} onClose={closeSheet}>
       <form
@@ -42,7 +42,7 @@ function LoginSheet(): VNode {
         </label>
         <p class="soft small">{logins.logInMore}</p>
         {fault}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
+        <Button type="submit" class="main">
           {words.enter}
         </Button>
       </form>

@@ -13,7 +13,7 @@ const LABEL_CHARACTERS_MAX = 64;
 /** @param user id of the person */
 export function NewApp({ user }: { readonly user: string }) {
   const made = useSignal<AppPasswordJson | null>(null);
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const place = useRef<HTMLDivElement>(null);
   const isShown = made.value !== null;
   const wasShown = useRef(isShown);
@@ -49,7 +49,7 @@ export function NewApp({ user }: { readonly user: string }) {
                   placeholder={words.example}
                 />
               </span>
-              <Button type="submit" icon="key" aria-disabled={isBusy}>
+              <Button type="submit" icon="key">
                 {words.make}
               </Button>
             </span>

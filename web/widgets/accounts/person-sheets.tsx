@@ -161,7 +161,7 @@ interface PersonFormProps {
 
 /** A form with a name, a password or both. */
 export function PersonForm({ action, onSend, reasons, children }: PersonFormProps): VNode {
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   return (
     <form
       class="setting-form"
@@ -173,7 +173,7 @@ export function PersonForm({ action, onSend, reasons, children }: PersonFormProp
     >
       {children}
       {fault}
-      <Button type="submit" class="main" aria-disabled={isBusy}>
+      <Button type="submit" class="main">
         {action}
       </Button>
     </form>

@@ -22,7 +22,7 @@ function askToInclude(disk: DiskJson): void {
 
 export function UserDataLine({ disk }: { readonly disk: DiskJson }): VNode {
   const { id, withData, userData = withData ? 'unknown' : 'off', dataSavedAtMs } = disk;
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const save = (): Promise<unknown> => api('POST /api/storage/disks/data/save', { body: { id } });
   return (
     <>
@@ -31,9 +31,7 @@ export function UserDataLine({ disk }: { readonly disk: DiskJson }): VNode {
         {withData && dataSavedAtMs !== undefined && ` · ${words.savedAt(timeOrDay(dataSavedAtMs))}`}
       </p>
       {(userData === 'pending' || userData === 'failed') && session.value?.user?.rank !== 'guest' && (
-        <Button aria-disabled={isBusy} onClick={() => void attempt(save)}>
-          {words.saveNow}
-        </Button>
+        <Button onClick={() => void attempt(save)}>{words.saveNow}</Button>
       )}
       {!withData && session.value?.machine && <Button onClick={() => askToInclude(disk)}>{words.include}</Button>}
       {fault}

@@ -20,6 +20,7 @@ import { jump } from '../../state/player/player.ts';
 import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
 import { upcomingEntries } from '../../state/player/upcoming.ts';
 import './queue-list.css';
+import { holdTap } from '../../components/taps.ts';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
 import { queueTexts } from '../../locales/later-texts.ts';
 import { player as words } from '../../locales/texts.ts';
@@ -139,7 +140,11 @@ export function QueueList({ children }: { readonly children?: ComponentChildren 
         <h2>{words.queue}</h2>
         <span class="line push">
           {entries.some(({ song }) => !song.isStation) && !isGuest.value && (
-            <button type="button" class="link small" {...needsComputer(() => void saveAsPlaylist().catch(showError))}>
+            <button
+              type="button"
+              class="link small"
+              {...needsComputer(() => holdTap(saveAsPlaylist().catch(showError)))}
+            >
               {queueTexts.saveAsPlaylist}
             </button>
           )}

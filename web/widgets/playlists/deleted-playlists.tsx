@@ -14,18 +14,6 @@ import { mineFirst } from '../../state/playlists/your-library.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 import { Folder } from './folder.tsx';
 
-/** A playlist's row stays for a moment after it was put back, and a second tap would fail. */
-const requested = new Set<string>();
-
-function putBack(id: string): void {
-  if (requested.has(id)) return;
-  requested.add(id);
-  restorePlaylist(id).catch((error: unknown) => {
-    requested.delete(id);
-    showError(error);
-  });
-}
-
 /** @param isFolded whether they are in a closed folder, as at the end of the playlists */
 export function DeletedPlaylists({ isFolded = false }: { readonly isFolded?: boolean }): VNode | null {
   const isAvailable = !isGuest.value && !lacksComputer();
@@ -47,7 +35,7 @@ export function DeletedPlaylists({ isFolded = false }: { readonly isFolded?: boo
             </span>
           </span>
           {restorable && (
-            <Button aria-label={`${words.restore} ${name}`} onClick={() => putBack(id)}>
+            <Button aria-label={`${words.restore} ${name}`} onClick={() => void restorePlaylist(id).catch(showError)}>
               {words.restore}
             </Button>
           )}

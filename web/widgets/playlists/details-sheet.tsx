@@ -65,7 +65,7 @@ function DetailsSheet({ playlist, field }: DetailsProps) {
   const comment = useSignal(oldComment);
   const visibility = useSignal(oldVisibility);
   const cover = useSignal<CoverChange>(undefined);
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const save = async (): Promise<void> => {
     const params = { id };
     // The name comes first, so that nothing is saved if it is taken.
@@ -123,7 +123,7 @@ function DetailsSheet({ playlist, field }: DetailsProps) {
           <VisibilityField value={visibility.value} onChange={(chosen) => (visibility.value = chosen)} />
         )}
         {fault}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
+        <Button type="submit" class="main">
           {words.saveDetails}
         </Button>
       </form>

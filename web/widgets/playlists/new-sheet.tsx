@@ -6,7 +6,7 @@ import type { Visibility } from '../../../lib/api/playlists.ts';
 import { base64Of } from '../../api/base64.ts';
 import { api } from '../../api/client.ts';
 import { isFromDownloads } from '../../api/offline.ts';
-import { errorMessage } from '../../components/error-message.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -30,18 +30,9 @@ const open = (id: string): void => {
 function NewSheet() {
   const name = useSignal('');
   const visibility = useSignal<Visibility>('collaborative');
-  const isBusy = useSignal(false);
+  const { isBusy, attempt, fault } = useAttempt();
   const imported = useSignal<ImportedJson | null>(null);
-  const trouble = useSignal('');
 
-  /** Runs one action at a time, and shows any error in the dialog. */
-  const attempt = async (work: () => Promise<void>): Promise<void> => {
-    if (isBusy.value) return;
-    isBusy.value = true;
-    trouble.value = '';
-    await work().catch((error: unknown) => (trouble.value = errorMessage(error)));
-    isBusy.value = false;
-  };
   const isRestricted = visibility.value !== 'collaborative';
   const make = async (): Promise<void> => open(await createEmptyPlaylist(name.value, visibility.value));
   const read = async (file: File): Promise<void> => {
@@ -79,16 +70,12 @@ function NewSheet() {
             onInput={(event) => (name.value = event.currentTarget.value)}
           />
         </label>
-        <Button type="submit" class="main" disabled={isBusy.value}>
+        <Button type="submit" class="main">
           {words.make}
         </Button>
       </form>
       <VisibilityField value={visibility.value} onChange={(chosen) => (visibility.value = chosen)} />
-      {trouble.value !== '' && (
-        <p class="refused" role="alert">
-          {trouble.value}
-        </p>
-      )}
+      {fault}
       {/* Smart and imported playlists start out collaborative, whatever is chosen above. */}
       {!isRestricted && !isFromDownloads.value && (
         <ul>
@@ -110,13 +97,13 @@ function NewSheet() {
               <Icon name="file" />
               <span>
                 <b>{words.fromFile}</b>
-                <span class="soft small">{isBusy.value ? words.reading : words.fromFileMore}</span>
+                <span class="soft small">{isBusy ? words.reading : words.fromFileMore}</span>
               </span>
               <input
                 class="unseen"
                 type="file"
                 accept={FORMATS}
-                disabled={isBusy.value}
+                disabled={isBusy}
                 onChange={({ currentTarget }) => {
                   const [file] = currentTarget.files ?? [];
                   // Clearing the input lets the same file be chosen again.

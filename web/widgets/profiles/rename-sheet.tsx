@@ -20,7 +20,7 @@ interface RenameProps {
 function RenameSheet({ from, to = from, onNewProfile }: RenameProps): VNode {
   const typed = useSignal(to);
   const name = typed.value.trim();
-  const { isBusy, attempt, fault } = useAttempt();
+  const { attempt, fault } = useAttempt();
   const rename = async (): Promise<void> => {
     const renamed = await api('POST /api/profiles/rename', { body: { from, to: name } });
     await refreshProfiles();
@@ -58,7 +58,7 @@ function RenameSheet({ from, to = from, onNewProfile }: RenameProps): VNode {
         </label>
         {fault}
         <div class="line wrap">
-          <Button type="submit" class="main" aria-disabled={isBusy}>
+          <Button type="submit" class="main">
             {words.rename}
           </Button>
           {onNewProfile && (

@@ -7,8 +7,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { base64Of } from '../../api/base64.ts';
-import { ApiError } from '../../api/client.ts';
-import { errorMessage } from '../../components/error-message.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
@@ -81,10 +80,11 @@ interface TagFieldProps {
   /** The current value; undefined if the songs have different ones. */
   readonly before: string | undefined;
   readonly typed: string | undefined;
+  readonly isRequired?: boolean;
   readonly onType: (text: string) => void;
 }
 
-function TagField({ field, label, before, typed, onType }: TagFieldProps) {
+function TagField({ field, label, before, typed, isRequired, onType }: TagFieldProps) {
   return (
     <span class={`field ${isEdited(typed, before) ? 'changed' : ''}`}>
       <input
@@ -93,7 +93,8 @@ function TagField({ field, label, before, typed, onType }: TagFieldProps) {
         autofocus={field === 'title'}
         value={typed ?? before ?? ''}
         placeholder={before === undefined ? words.different : ''}
-        required={field === 'title' && before !== ''}
+        required={isRequired || (field === 'title' && before !== '')}
+        {...((field === 'title' || field === 'album') && { pattern: '.*\\S.*', title: words.notBlank })}
         maxLength={512}
         {...(NUMERIC_FIELDS.includes(field) && {
           inputMode: 'numeric',
@@ -106,9 +107,7 @@ function TagField({ field, label, before, typed, onType }: TagFieldProps) {
   );
 }
 
-function saveErrorOf(error: unknown): string {
-  return error instanceof ApiError && error.code === 'BAD_FILE' ? words.noPicture : errorMessage(error);
-}
+const REASONS = { BAD_FILE: words.noPicture };
 
 interface FormProps {
   readonly songs: readonly (SongJson | TrackJson)[];
@@ -123,8 +122,7 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
   const typed = useSignal<Typed>({});
   const typedBySong = useSignal<Readonly<Record<string, Typed>>>({});
   const picture = useSignal<File | undefined>(undefined);
-  const errorText = useSignal<string | undefined>(undefined);
-  const isSaving = useSignal(false);
+  const { attempt, fault } = useAttempt();
   const form = useRef<HTMLFormElement>(null);
   const { current: edits } = useRef<Edits>([]);
 
@@ -157,19 +155,7 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
   const isChanged = Object.keys(sharedChanges).length > 0 || changesBySong.length > 0 || picture.value !== undefined;
   const close = (): void => form.current?.closest('dialog')?.close();
 
-  /** Runs a change with Save disabled, and shows its error in the form. */
-  const attempt = async (change: () => Promise<void>): Promise<void> => {
-    isSaving.value = true;
-    errorText.value = undefined;
-    try {
-      await change();
-    } catch (error) {
-      errorText.value = saveErrorOf(error);
-    }
-    isSaving.value = false;
-  };
-
-  const save = (): Promise<void> =>
+  const save = (): Promise<boolean> =>
     attempt(async () => {
       const cover = picture.value && (await base64Of(picture.value));
       if (Object.keys(sharedChanges).length > 0 || cover !== undefined)
@@ -177,9 +163,9 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
       for (const { song, tags } of changesBySong) await correctTags(idsOf([song]), tags, edits);
       close();
       showToast(words.saved(songs.length), () => revert(edits));
-    });
+    }, REASONS);
 
-  const undo = (songIds: readonly string[]): Promise<void> =>
+  const undo = (songIds: readonly string[]): Promise<boolean> =>
     attempt(async () => {
       const removal = await removeCorrections(songIds);
       close();
@@ -210,6 +196,7 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
                 label={words.fields[field]}
                 before={before}
                 typed={text}
+                isRequired={field === 'album' && songs.length > 1 && Boolean(before)}
                 onType={(now) => (typed.value = { ...typed.value, [field]: now })}
               />
               {isEdited(text, before) && before && (
@@ -259,13 +246,9 @@ function CorrectForm({ songs, fields, earlier }: FormProps) {
         )}
       </div>
       <div class="correct-end">
-        {errorText.value !== undefined && (
-          <p class="correct-trouble" role="alert">
-            {errorText.value}
-          </p>
-        )}
+        {fault}
         <div class="line wrap">
-          <Button type="submit" icon="check" class="main" disabled={!isChanged || isSaving.value}>
+          <Button type="submit" icon="check" class="main" disabled={!isChanged}>
             {words.save(songs.length)}
           </Button>
           <Button onClick={close}>{words.cancel}</Button>

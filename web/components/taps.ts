@@ -24,6 +24,9 @@ let latest: Tap | undefined;
 let continuing: Tap | undefined;
 
 function noteTap(event: Event, control: Element | null): void {
+  // An action that opens a page or a file picker clicks a hidden element, which is no new tap.
+  if (control === null && !event.isTrusted) return;
+
   // A quick answer can come between the two taps of a double tap, and by then another control may be in that place.
   const isSecondTap = latest?.wasHeld && (event as UIEvent).detail === 2;
   if (isSecondTap || (control && (held.has(control) || control.getAttribute('aria-disabled') === 'true'))) {

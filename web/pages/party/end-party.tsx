@@ -5,7 +5,8 @@ import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
-import { mayChange, party } from '../../state/player/party.ts';
+import { party } from '../../state/player/party.ts';
+import { mayChange } from './control.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
 
 /** An open network has no accounts to tell guests from members, so the button is reserved for the person who started the

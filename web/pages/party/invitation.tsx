@@ -1,7 +1,8 @@
 // The QR code that leads phones to the party. On a private network, its link admits guests to the party and nothing else.
 import { originForPhones } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
-import { mayChange, OPEN_INVITATION, party } from '../../state/player/party.ts';
+import { OPEN_INVITATION, party } from '../../state/player/party.ts';
+import { mayChange } from './control.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
 import { Button } from '../../components/controls.tsx';

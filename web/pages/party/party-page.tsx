@@ -11,7 +11,8 @@ import { EndParty } from './end-party.tsx';
 import { Guests } from './guests.tsx';
 import { Invitation } from './invitation.tsx';
 import { NowPlaying } from './now-playing.tsx';
-import { hasJoined, mayChange, party, partyQueue } from '../../state/player/party.ts';
+import { hasJoined, party } from '../../state/player/party.ts';
+import { mayChange, partyQueue } from './control.ts';
 import './party.css';
 import { NamePrompt } from './name-prompt.tsx';
 import { StartParty } from './start-party.tsx';
@@ -47,7 +48,6 @@ function Header() {
 /** An open house needs no key, but the name is checked as in a private one. */
 async function enterAsGuest(name: string): Promise<void> {
   await api('POST /api/party/enter', { body: { name, key: '' } });
-  party.value = await api('GET /api/party');
   setProfile(folded(name));
 }
 

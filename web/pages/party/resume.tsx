@@ -10,7 +10,7 @@ import { transferPlayback, toggle } from '../../state/player/player.ts';
 import { isSameName, queues } from '../../state/player/shared-queue.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { act } from './act.ts';
-import { mayChange, partyQueue } from '../../state/player/party.ts';
+import { mayChange, partyQueue } from './control.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
 
 /** @param on the device to play on. Default: the party's current devices */

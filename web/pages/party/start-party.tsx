@@ -8,7 +8,7 @@ import { current, engine, queue } from '../../state/player/now.ts';
 import { autoplayed } from '../../state/player/queue.ts';
 import { activeDevices } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
-import { mayChange } from '../../state/player/party.ts';
+import { mayChange } from './control.ts';
 import { NameForm } from './name-prompt.tsx';
 import { partyPage as words } from '../../locales/later-texts.ts';
 import { party as partyWords } from '../../locales/texts.ts';

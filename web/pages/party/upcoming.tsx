@@ -1,6 +1,7 @@
 // The songs that are waiting at the party: requests first, then the filler.
 import { useSignal } from '@preact/signals';
 import type { PartyJson } from '../../../lib/api/party.ts';
+import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -9,7 +10,8 @@ import { number } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
-import { mayChange, party, removeFromParty, vote } from '../../state/player/party.ts';
+import { party, removeFromParty, refreshParty } from '../../state/player/party.ts';
+import { mayChange } from './control.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
 
 type Entry = PartyJson['songs'][number];
@@ -34,6 +36,11 @@ export const EntryNames = ({ entry: { song, by, isFiller } }: { readonly entry: 
       )}
     </span>
   );
+
+async function vote(song: string, isFor: boolean): Promise<void> {
+  await api('POST /api/party/votes', { body: { profile: profile.peek(), song, isFor } });
+  refreshParty();
+}
 
 function Row({ entry }: { readonly entry: Entry }) {
   const { id, song, votes } = entry;

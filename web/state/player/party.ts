@@ -6,10 +6,10 @@ import { api } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { afterPlayingChanges, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isGuest, hasAccess, hasName, profile, profiles, session } from '../../api/session.ts';
+import { hasAccess, profile } from '../../api/session.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { queueSync } from './moves.ts';
-import { isSame, isSameName, queues, shown } from './shared-queue.ts';
+import { isSame, isSameName, shown } from './shared-queue.ts';
 import { party as words } from '../../locales/texts.ts';
 import { currentAddress } from '../../storage/address.ts';
 
@@ -30,18 +30,6 @@ export const party = signal<PartyJson>(NONE);
 export const OPEN_INVITATION = 'guest';
 /** Whether the page was opened with such an invitation. It then shows only the party. */
 export const isInvited = currentAddress().pathname === '/party' && location.hash === `#${OPEN_INVITATION}`;
-
-/** In an open house, a guest can also open the whole app, and is only known by name. */
-function isPartyGuest(): boolean {
-  const { guests, startedBy } = party.value;
-  if (!session.value?.open || session.value.owner || !hasName.value || startedBy === null) return false;
-  const isMe = ({ name }: { readonly name: string }): boolean => isSameName(name, profile.value);
-  // A guest who was removed is no longer listed, but is still unknown to the house.
-  return guests.some(isMe) || ![startedBy, ...profiles.value].some(isMe);
-}
-
-/** True if this person may begin a party, end it, and take songs out. */
-export const mayChange = computed(() => hasAccess.value && !isGuest.value && !isInvited && !isPartyGuest());
 
 export const refreshParty = oneAtATime(async () => {
   const before = party.peek().queue;
@@ -75,23 +63,12 @@ export const isInParty = (): boolean =>
   party.peek().queue !== null &&
   (hasJoined.peek() || isAtParty.peek() || party.peek().people.some((name) => isSameName(name, profile.peek())));
 
-/** The party's queue, once this page has loaded it. Guests without an account never get it. */
-export const partyQueue = computed(() => {
-  const owner = party.value.queue;
-  return owner === null ? undefined : queues.value.find((one) => isSame(one, owner));
-});
-
 const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id);
 
 export async function addToParty(songs: readonly SongJson[]): Promise<void> {
   await api('POST /api/party/songs', { body: { profile: profile.peek(), songs: idsOf(songs) } });
   refreshParty();
   showToast(words.isAdded(songs.length));
-}
-
-export async function vote(song: string, isFor: boolean): Promise<void> {
-  await api('POST /api/party/votes', { body: { profile: profile.peek(), song, isFor } });
-  refreshParty();
 }
 
 export const removeFromParty = (songs: readonly string[]): Promise<unknown> =>

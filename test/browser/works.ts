@@ -35,7 +35,10 @@ appTest('works can be found and played, and plays have their times', async (t, w
         track,
         comments,
       };
-      await writeFile(join(where.music, `${track}.flac`), flac({ seconds: 30, audible: true, frequency: 300 + track * 10, tags }));
+      await writeFile(
+        join(where.music, `${track}.flac`),
+        flac({ seconds: 30, audible: true, frequency: 300 + track * 10, tags }),
+      );
     }
   }
   const peer = await settledPeer(t, where);

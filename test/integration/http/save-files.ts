@@ -5,6 +5,7 @@ import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { computer } from '../../fixtures/computer.ts';
+import { asMachine, browserOf, privateHouse } from '../../fixtures/private-house.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 /** A ZIP has each name twice: before its file, and in the directory at the end. */
@@ -37,4 +38,14 @@ t.test('the API, the command and music apps get the same files, under safe names
 
   const app = await MusicApp.of(peer);
   t.same(namesIn(await bytesOf(await app.send('download', { id: `pl-${id}` }))), namesIn(zip));
+});
+
+t.test('only its owner can save a private playlist', async (t) => {
+  const peer = await privateHouse(t, { Anna: 'member', Ben: 'owner' });
+  const { json } = await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Mine', visibility: 'private' });
+
+  for (const [name, status] of Object.entries({ Anna: 200, Ben: 404 })) {
+    const browser = await browserOf(peer, name);
+    t.equal((await browser.send(`/api/playlists/${json.id}/zip`)).status, status, name);
+  }
 });

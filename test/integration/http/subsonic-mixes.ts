@@ -99,6 +99,9 @@ t.test('a chosen mix is one playlist on two days and on two computers', async (t
   t.not(second.changed, first.changed);
   t.has(await readMix(attic), { listed: first.listed, songs: await titlesInWebApp(kitchen) });
 
+  await kitchen.peer.core.people(({ privacy }) => privacy.limitToLibraries(profileNamed('Anna'), ['Books']));
+  t.same((await readMix(kitchen)).songs, [], 'a limit holds for a mix that is older than it');
+
   await (await MusicApp.of(kitchen.peer)).ask('deletePlaylist', { id: NEW });
   t.same((await readMix(kitchen)).listed, [FORGOTTEN], 'deleting one takes it out of the apps');
 });

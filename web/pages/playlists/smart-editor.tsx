@@ -131,7 +131,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
         </div>
         <LimitAndOrder rules={draft} onChange={change} />
         {fault}
-        <div class="line editor-foot">
+        <div class="line wrap editor-foot">
           <Button type="submit" class="main">
             {words.save}
           </Button>

@@ -54,9 +54,8 @@ t.test('songs with more votes come first, and then those that were added first',
 t.test('starting a party again changes nothing, even in the same moment', async (t) => {
   const house = houseInMemory(t);
   const start = () => house.party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
-  const linkAfterStart = () => start().then(async () => (await house.party.now()).link);
-  const [first, second] = await Promise.all([linkAfterStart(), linkAfterStart()]);
-  t.strictSame(second, first);
+  await Promise.all([start(), house.party.begin(ben, { songs: [FIVE], devices: [PHONE] })]);
+  t.equal(await shown(house), '(one) two three');
   await house.party.add(ben, [FOUR]);
   await start();
   t.equal(await shown(house), '(one) four two three');

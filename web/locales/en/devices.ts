@@ -11,6 +11,4 @@ export const devices = {
   other: 'another device',
   andMore: (device: string, others: string): string => `${device} and ${others} more`,
   hasProblem: 'Speaker problem',
-  pressPlay: (person: string): string => `${person} wants to play music on this device. Press play once to allow it.`,
-  taken: (person: string, device: string): string => `${person} took over ${device}, so your music is paused.`,
 };

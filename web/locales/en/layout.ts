@@ -67,8 +67,4 @@ export const profiles = {
   notNow: 'Not now',
   switchPerson: 'Switch person',
   logOut: 'Log out',
-  willMove: 'What you saved as Guest on this device will move to the name you choose.',
-  moved: (name: string): string => `Moved what you saved as Guest to ${name}`,
-  partlyMoved: (name: string): string => `Some of what you saved couldn’t be moved to ${name}, and stays with Guest`,
-  moveFailed: 'Couldn’t move everything you saved as Guest. Reload the page to try again.',
 };

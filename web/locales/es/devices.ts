@@ -11,6 +11,4 @@ export const devices: Texts['devices'] = {
   other: 'otro dispositivo',
   andMore: (device, others) => `${device} y ${others} más`,
   hasProblem: 'Fallo del altavoz',
-  pressPlay: (person) => `${person} quiere poner música en este dispositivo. Pulsa reproducir una vez para permitirlo.`,
-  taken: (person, device) => `${person} está poniendo música en ${device}. La tuya está en pausa.`,
 };

@@ -66,8 +66,4 @@ export const profiles: Texts['profiles'] = {
   notNow: 'Ahora no',
   switchPerson: 'Cambiar de persona',
   logOut: 'Cerrar sesión',
-  willMove: 'Lo que guardaste como Invitado en este dispositivo pasará al nombre que elijas.',
-  moved: (name) => `Lo que guardaste como Invitado ha pasado a ${name}`,
-  partlyMoved: (name) => `Parte de lo que guardaste no ha podido pasar a ${name} y se queda en Invitado`,
-  moveFailed: 'No se ha podido mover todo lo que guardaste como Invitado. Recarga la página para volver a intentarlo.',
 };

@@ -7,7 +7,7 @@ import { showToast } from '../../components/toast.tsx';
 import { isPlaying } from './now.ts';
 import { playsHere, isMine, isSame, isSameName, queues, shown, activeDevices } from './shared-queue.ts';
 import { namesOf } from './devices.ts';
-import { devices as words } from '../../locales/texts.ts';
+import { devicePicker as words } from '../../locales/later-texts.ts';
 import { refusals } from '../engine/element.ts';
 
 /** Says who has taken the devices, unless it is the listener's own party, whose queue only carries on their music. */

@@ -9,7 +9,7 @@ import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } 
 import { session } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
 import { addable, addSongs } from '../../state/playlists/playlist-songs.ts';
-import { profiles as words } from '../../locales/texts.ts';
+import { people as words } from '../../locales/later-texts.ts';
 
 const PAGE = 500;
 

@@ -17,7 +17,7 @@ function choose(name: string): void {
 
 const ProfileSheet = (): VNode => (
   <Sheet title={words.title} onClose={closeSheet}>
-    <p class="soft">{!hasName.value && guestActivity().actions.length > 0 ? words.willMove : words.why}</p>
+    <p class="soft">{!hasName.value && guestActivity().actions.length > 0 ? people.willMove : words.why}</p>
     <div class="line wrap">
       <ProfileChips onChoose={choose} />
     </div>

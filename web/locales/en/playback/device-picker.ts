@@ -3,6 +3,8 @@ import type { SpeakerProblemCode } from '../../../../lib/api/playback.ts';
 import type { LaterValue } from '../../../../lib/api/later-values.ts';
 
 export const devicePicker = {
+  pressPlay: (person: string): string => `${person} wants to play music on this device. Press play once to allow it.`,
+  taken: (person: string, device: string): string => `${person} took over ${device}, so your music is paused.`,
   selected: 'Selected',
   playsThere: (person: string, song: string): string => `${person}: ${song}`,
   nothing: 'Not playing',

@@ -23,6 +23,8 @@ const PROBLEMS: Readonly<Record<SpeakerProblemCode, string>> = {
 };
 
 export const devicePicker: Texts['devicePicker'] = {
+  pressPlay: (person) => `${person} quiere poner música en este dispositivo. Pulsa reproducir una vez para permitirlo.`,
+  taken: (person, device) => `${person} está poniendo música en ${device}. La tuya está en pausa.`,
   selected: 'Seleccionado',
   playsThere: (person, song) => `${person}: ${song}`,
   nothing: 'Sin reproducción',

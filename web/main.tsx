@@ -42,6 +42,7 @@ followMediaKeys();
 followPageTitle();
 followKeys();
 followProfiles();
-// This module follows a station's title once it has been preloaded.
+// These modules follow a station's title, and a change of person, once they have been preloaded.
 lazyModule(() => import('./state/player/station.ts'));
+lazyModule(() => import('./state/player/switch-person.ts'));
 void listen();

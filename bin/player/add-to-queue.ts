@@ -2,8 +2,8 @@
 import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { shuffle } from '../../lib/music/queue-edits.ts';
 import { ALARM_QUEUE_PREFIX } from '../../lib/playback/alarm-queue.ts';
+import { shuffledSongs } from '../../lib/playback/shuffle-list.ts';
 import { startsOwnQueue } from '../../lib/playback/whose-queue.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { PARTY } from '../../peer/user-data/base/profile.ts';
@@ -54,7 +54,7 @@ export async function addToQueue(client: Client, songs: readonly SongJson[], opt
   const { place } = options;
   const { queue, device } = await findQueue(client, options);
   const heard = await heardSongs(client, songs, options);
-  const ids = (options.shuffle ? shuffle(heard) : heard).map(({ id }) => id);
+  const ids = (options.shuffle ? shuffledSongs(heard) : heard).map(({ id }) => id);
   // Votes decide the order of a party, so songs can only be requested.
   const isParty = comparable(queue.person) === PARTY.profile;
   if (isParty) await client.api('POST /api/party/songs', { body: { profile: options.profile, songs: ids } });

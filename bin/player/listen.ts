@@ -1,9 +1,9 @@
 // Plays songs for a person in the terminal, in order or shuffled. It skips their hidden songs, and records their plays.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { shuffle } from '../../lib/music/queue-edits.ts';
 import { allowedVersions } from '../../lib/playback/allowed-versions.ts';
 import { songsToShuffle } from '../../lib/playback/hidden-in-shuffle.ts';
+import { shuffledSongs } from '../../lib/playback/shuffle-list.ts';
 import type { Client } from '../client.ts';
 import { commandFor } from '../output/advice.ts';
 import { plural, printable, quoted } from '../output/text.ts';
@@ -26,7 +26,7 @@ export interface ListenOptions {
 export async function listen(client: Client, songs: readonly SongJson[], options: ListenOptions): Promise<void> {
   const { profile, player } = options;
   const heard = await heardSongs(client, songs, options);
-  const wanted = options.shuffle ? shuffle(heard) : heard;
+  const wanted = options.shuffle ? shuffledSongs(heard) : heard;
   // If a clean version has replaced an explicit song, the chosen file is ignored, because it is the explicit one.
   const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
   await playAndRecord(client, wanted, { profile, player, file });

@@ -205,7 +205,7 @@ const QueueUpdateSchema = input(
   {
     songs: { ...songs, description: 'Replaces the queue. Leave it empty to let a radio or library shuffle choose.' },
     firstEntry,
-    keepAdded: { ...flag, description: 'With `songs` or `entry`: keep the upcoming songs that were added by hand' },
+    keepAdded: { ...flag, description: 'With `songs`, `clear` or `entry`: keep the upcoming songs added by hand' },
     autoplay: {
       ...flag,
       description: 'With `songs`: add similar songs at the end, unless the owner has turned autoplay off',
@@ -252,7 +252,7 @@ const QueueUpdateSchema = input(
     move: input({ entry, after: entry }),
     remove: array(entry, { maxItems: QUEUE_SONGS_MAX, description: 'Entries to remove' }),
     clear: { ...flag, description: 'True to remove everything but the current song. This also ends a radio.' },
-    shuffle: { ...flag, description: 'True to shuffle the queue, false to return to its original order' },
+    shuffle: { ...flag, description: 'True to shuffle the queue, false to return to the order before that' },
     radio: {
       ...input({}, { far: radioDistance, skip: { ...songId, description: 'Play fewer songs like this one' } }),
       description: 'Makes a radio choose its upcoming songs again',

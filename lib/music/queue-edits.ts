@@ -1,5 +1,6 @@
 // Edits of a play queue, as pure functions. A peer applies them to the whole queue. The web app applies the same
 // functions to the part that it shows, so that it need not wait for the answer.
+import type { ReasonJson } from '../api/recommendations.ts';
 
 /** Identifies an entry of a queue, which may hold the same song several times. */
 export type EntryId = number;
@@ -11,8 +12,8 @@ export interface Listed {
   readonly isAdded: boolean;
   /** Whether it was added on its own, so that it plays even if it is hidden. */
   readonly isPicked?: boolean | undefined;
-  /** Set if a radio or autoplay chose the song. */
-  readonly reason?: unknown;
+  /** Why a radio or autoplay chose the song. */
+  readonly reason?: ReasonJson | undefined;
 }
 
 export interface EntryList<Entry extends Listed> {
@@ -84,7 +85,8 @@ export function nextInQueue<Entry extends Listed>({ entries, index }: EntryList<
   return entries.slice(index + 1, end < 0 ? undefined : end);
 }
 
-/** Jumps to another entry. The added songs follow it or its book, unless the jump skips ahead among them. */
+/** Jumps to another entry. The added songs follow it or its book, unless the jump skips ahead among them. Those that
+ *  have played don't come up again. */
 export function jumpedWithAdded<Entry extends Listed>(
   { entries, index }: EntryList<Entry>,
   to: number,
@@ -95,7 +97,8 @@ export function jumpedWithAdded<Entry extends Listed>(
   const waiting = entries.filter(
     ({ isAdded }, i) => isAdded && i > from && (i > index || (i === index && i === to + 1)),
   );
-  return withWaiting(removed({ entries, index: to }, new Set(waiting.map(({ id }) => id))), waiting, areOneBook);
+  const leaving = new Set([...waiting.map(({ id }) => id), ...playedAddedAfter({ entries, index }, to)]);
+  return withWaiting(removed({ entries, index: to }, leaving), waiting, areOneBook);
 }
 
 /** Entries that are already in the queue are skipped, so a request can safely be repeated.
@@ -134,36 +137,33 @@ export function removed<Entry extends Listed>(list: EntryList<Entry>, ids: Reado
   return { entries, index: Math.max(0, Math.min(index, entries.length - 1)) };
 }
 
-/** Keeps only the current entry. */
-export const cleared = <Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> => ({
-  entries: entries.slice(index, index + 1),
+/** Keeps only the current entry, and with `keepAdded` the upcoming songs that were added by hand. */
+export const cleared = <Entry extends Listed>(
+  { entries, index }: EntryList<Entry>,
+  { keepAdded = false }: { readonly keepAdded?: boolean | undefined },
+): EntryList<Entry> => ({
+  entries: entries.filter(({ isAdded }, i) => i === index || (keepAdded && isAdded && i > index)),
   index: 0,
 });
 
-/** Puts the current song first, then the upcoming songs that were added by hand, then the rest of the list shuffled.
- *  Added songs that come before the current one are dropped. */
-export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
-  const added = entries.slice(index + 1).filter(({ isAdded }) => isAdded);
-  const others = entries.filter(({ isAdded }, i) => !isAdded && i !== index);
-  return { entries: [...entries.slice(index, index + 1), ...added, ...shuffle(others)], index: 0 };
-}
+/** The songs that were added by hand, have had their turn, and would play again after a move back to `to`. */
+export const playedAddedAfter = ({ entries, index }: EntryList<Listed>, to: number): EntryId[] =>
+  entries.slice(to + 1, index + 1).flatMap(({ id, isAdded }) => (isAdded ? id : []));
 
-/** Shuffles the upcoming songs, except the added ones that play next. This mixes in a list that arrives in parts. */
-export function withUpcomingShuffled<Entry extends Listed>(list: EntryList<Entry>): EntryList<Entry> {
-  const ahead = list.index + 1 + nextInQueue(list).length;
-  return { entries: [...list.entries.slice(0, ahead), ...shuffle(list.entries.slice(ahead))], index: list.index };
-}
+/** Makes the ids of the list count up, so that its present order survives a shuffle. The current entry keeps its id,
+ *  because devices are playing it. */
+export function renumbered<Entry extends Listed>(list: EntryList<Entry>): EntryList<Entry> {
+  const { entries, index } = list;
+  const ids = entries.flatMap(({ id, isAdded }) => (isAdded ? [] : id));
+  if (ids.every((id, i) => id > (ids[i - 1] ?? -1))) return list;
 
-/** Continues in the list's original order from the current song. */
-export function unshuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
-  const played = entries.slice(0, index + 1);
-  const upcoming = entries.slice(index + 1);
-  const isListed = ({ isAdded }: Entry): boolean => !isAdded;
-  const list = entries.filter(isListed).sort((a, b) => a.id - b.id);
-  const at = indexOfEntry(list, played.findLast(isListed)?.id) + 1;
-  const before = [...list.slice(0, at), ...played.slice(-1).filter(({ isAdded }) => isAdded)];
-  return {
-    entries: [...before, ...upcoming.filter(({ isAdded }) => isAdded), ...list.slice(at)],
-    index: Math.max(0, before.length - 1),
+  const currentId = entries[index]?.id ?? 0;
+  const firstBefore = Math.max(0, currentId - idGap());
+  const firstAfter = currentId + idGap();
+  const withNewId = (entry: Entry, i: number): Entry => {
+    const id = (i < index ? firstBefore : firstAfter) + i;
+    // A client may have chosen ids so small that there is no room below the current one.
+    return entry.isAdded || i === index || (i < index && id >= currentId) ? entry : { ...entry, id };
   };
+  return { entries: entries.map(withNewId), index };
 }

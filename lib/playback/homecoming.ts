@@ -38,8 +38,10 @@ export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], d
  */
 export function snapshotOf(queue: Queue): { readonly updates: readonly Update[]; readonly index: number } {
   const from = firstKept(queue.index, queue.entries.length);
-  const entries = queue.entries.slice(from, from + KEPT_ENTRIES_MAX);
-  const index = queue.index - from;
+  // An added song that has played is left out. It would become part of the list, and play again on Repeat.
+  const played = queue.entries.slice(from, queue.index).filter(({ isAdded }) => !isAdded);
+  const entries = [...played, ...queue.entries.slice(queue.index, from + KEPT_ENTRIES_MAX)];
+  const index = played.length;
   const [first] = entries;
   if (first === undefined) return { updates: [{ songs: [], playing: false }], index };
 

@@ -1,7 +1,8 @@
 // Decides which entries of a queue will play, and which one comes next. Every player, remote and view of a queue asks
 // here. Hiding is checked when a song's turn comes, so it also applies to songs that were queued before.
 import type { REPEATS } from '../api/playback.ts';
-import type { EntryList, Listed } from '../music/queue-edits.ts';
+import { type EntryList, type Listed, shuffle } from '../music/queue-edits.ts';
+import { piecesOf, type TrackOf } from './shuffle-list.ts';
 
 export type Repeat = (typeof REPEATS)[number];
 
@@ -51,7 +52,9 @@ export function nextIndex<Entry extends Listed>(
   const last = repeat === 'off' ? entries.length - 1 : index + entries.length;
   for (let at = first; at <= last; at += 1) {
     const entry = entries[at % entries.length];
-    if (entry && canPlay(entry)) return at % entries.length;
+    // A song that was added by hand isn't part of the next round.
+    const hasHadTurn = at >= entries.length && entry?.isAdded;
+    if (entry && !hasHadTurn && canPlay(entry)) return at % entries.length;
   }
   return undefined;
 }
@@ -65,32 +68,35 @@ export function previousIndex<Entry extends Listed>(
   return found < 0 ? undefined : found;
 }
 
-/** The index at which a list starts if the listener chose none. It is 0 if nothing can play. */
+/** The index at which a list starts, or starts over, if the listener chose none. It is 0 if nothing can play.
+ *  @param shuffleBy given for a shuffled list, which starts with any song or work */
 export function firstIndex<Entry extends Listed>(
   entries: readonly Entry[],
   rules: SkipRules<Entry>,
-  { isShuffled = false } = {},
+  shuffleBy?: TrackOf<Entry>,
 ): number {
   const canPlay = playableIn({ entries, index: -1 }, rules);
-  if (!isShuffled) return Math.max(0, entries.findIndex(canPlay));
-
-  const playable = entries.flatMap((entry, i) => (canPlay(entry) ? i : []));
-  return playable[Math.floor(Math.random() * playable.length)] ?? 0;
+  const pieces = shuffleBy ? shuffle(piecesOf(entries, shuffleBy)).flat() : entries;
+  const first = pieces.find((entry) => !entry.isAdded && canPlay(entry)) ?? pieces.find(canPlay);
+  return first ? entries.indexOf(first) : 0;
 }
 
 export interface Upcoming<Entry> {
   /** The entries after the current one. On Repeat one, they wait until the listener presses Next. */
   readonly later: readonly Entry[];
-  /** The entries that Repeat plays: the current one before `later`, or all up to the current one after it. */
+  /** The entries that Repeat plays: the current one before `later`, or the list up to the current one after it. */
   readonly repeated: readonly Entry[];
 }
 
 /** The entries that will play, for showing them. */
 export function upcomingIn<Entry extends Listed>(
   { entries, index }: EntryList<Entry>,
-  { canPlay, repeat }: Step<Entry>,
+  { canPlay, repeat, isHidden }: Step<Entry> & Pick<SkipRules<Entry>, 'isHidden'>,
 ): Upcoming<Entry> {
-  const repeated = repeat === 'off' ? [] : entries.slice(repeat === 'one' ? index : 0, index + 1);
+  // The current song may be a hidden one, which won't be current when its turn comes again.
+  const playsAgain = playableIn({ entries, index: -1 }, { ...(isHidden && { isHidden }) });
+  const round = repeat === 'all' ? entries.slice(0, index + 1).filter((one) => !one.isAdded && playsAgain(one)) : [];
+  const repeated = repeat === 'one' ? entries.slice(index, index + 1) : round;
   return { later: entries.slice(index + 1).filter(canPlay), repeated: repeated.filter(canPlay) };
 }
 

@@ -85,6 +85,10 @@ export const hasPlace = (recording: Recording | undefined): boolean =>
 export const isSpoken = (recording: Recording | undefined): boolean =>
   recording?.kind === 'part' || recording?.kind === 'episode';
 
+/** The book that a file is a part of, if any. */
+export const bookOf = (file: Recording | undefined): string | undefined =>
+  file?.kind === 'part' ? (file.book ?? file.id) : undefined;
+
 /** Whether two files are heard as one text. */
 export const areOneBook = (a: Recording | undefined, b: Recording | undefined): boolean =>
-  a?.kind === 'part' && b?.kind === 'part' && (a.book ?? a.id) === (b.book ?? b.id);
+  bookOf(a) !== undefined && bookOf(a) === bookOf(b);

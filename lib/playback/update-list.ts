@@ -8,6 +8,7 @@ import { PeerError } from '../errors.ts';
 import * as edits from '../music/queue-edits.ts';
 import type { EntryList, Listed } from '../music/queue-edits.ts';
 import { firstIndex, nextIndex, playableIn, previousIndex, type SkipRules } from './next.ts';
+import { shuffled, type TrackOf, unshuffled, withUpcomingShuffled } from './shuffle-list.ts';
 
 type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 type Insert = NonNullable<Update['insert']>;
@@ -17,6 +18,7 @@ export interface ListContext<Entry extends Listed> {
   readonly entryOf: (song: string, listed: Listed) => Entry | undefined;
   readonly songOf: (entry: Entry) => string;
   readonly areOneBook: edits.BookTest<Entry>;
+  readonly trackOf: TrackOf<Entry>;
   /** Whether the list is shuffled before the update. */
   readonly isShuffled: boolean;
   /** Whether it is a radio or a shuffle of the library, which has no end. */
@@ -58,7 +60,7 @@ function withInserted<Entry extends Listed>(
   const longer = edits.inserted({ entries, index: list.index }, entriesOf(songs, context), { place: 'end', after });
 
   const isRestOfList = place === 'end' && !isAdded && after === undefined;
-  return isRestOfList && context.isShuffled ? edits.withUpcomingShuffled(longer) : longer;
+  return isRestOfList && context.isShuffled ? withUpcomingShuffled(longer, context.trackOf) : longer;
 }
 
 /** @throws PeerError BAD_USAGE */
@@ -76,7 +78,10 @@ function replaced<Entry extends Listed>(
   checkIndex(index ?? 0, songs.length);
   const isSame = firstEntry === undefined && entries.map(context.songOf).join() === songs.join();
   const fresh = isSame ? entries : entriesOf({ songs, firstEntry, isAdded: false }, context);
-  return { entries: fresh, index: index ?? firstIndex(fresh, context.rules ?? {}, { isShuffled: shuffle }) };
+  return {
+    entries: fresh,
+    index: index ?? firstIndex(fresh, context.rules ?? {}, shuffle ? context.trackOf : undefined),
+  };
 }
 
 /** If the current entry is removed, the next one that plays takes its place, or the last one at the end. */
@@ -138,11 +143,12 @@ export function updatedList<Entry extends Listed>(
     list = keepAdded ? edits.started(before, fresh, context.areOneBook) : fresh;
   }
 
-  if (update.clear) list = edits.cleared(list);
+  if (update.clear) list = edits.cleared(list, update);
   if (insert) list = withInserted(list, insert, context);
   if (move) list = edits.moved(list, move.entry, move.after);
   if (remove) list = withoutEntries(list, new Set(remove), context);
-  if (shuffle !== context.isShuffled) list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
+  if (shuffle !== context.isShuffled)
+    list = shuffle ? shuffled(edits.renumbered(list), context.trackOf) : unshuffled(list);
 
   const { entries, index } = songs ? list : jumped(list, update, context);
   const takesAdded = keepAdded && index !== list.index;

@@ -59,7 +59,7 @@ interface EditContext {
   /** The first songs of a radio or library shuffle that the update starts. */
   readonly first: Contents | undefined;
   readonly rules?: QueueRules;
-  /** Without them, no song counts as part of a book. */
+  /** Without them, no song counts as part of a book or a work. */
   readonly places?: QueuePlaces;
   /** Whether the update's songs come from someone else than the queue's owner. */
   readonly isSent?: boolean | undefined;
@@ -99,6 +99,7 @@ export function editedContents(before: Contents, update: QueueUpdate, context: E
       entryOf: (song, listed) => entryOf(song as SongId, listed),
       songOf: ({ song }) => song,
       areOneBook: (a, b) => areOneBook(places?.recordingOf(a.song), places?.recordingOf(b.song)),
+      trackOf: ({ song }) => places?.trackOf(song),
       isShuffled,
       isEndless: isEndless(source),
       first,

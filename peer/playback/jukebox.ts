@@ -1,6 +1,5 @@
 // Turns the actions of a music app's jukebox into updates of a queue on a speaker.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import { shuffle } from '../../lib/music/queue-edits.ts';
 import { firstIndex } from '../../lib/playback/next.ts';
 import { type RemoteAction, startsOwnQueue } from '../../lib/playback/whose-queue.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -71,19 +70,13 @@ function updateFor(
       const { songs } = action;
       if (songs.length === 0) return undefined;
       const isFirst = takeover.isNewQueue || queue?.queue.songs.length === 0;
-      // A single song counts as added by hand, so that it plays even if it is hidden.
-      const insert = { songs, place: 'end', isAdded: songs.length === 1 } as const;
-      return isFirst ? newList(songs, queue, takeover) : { insert };
+      return isFirst ? { ...newList(songs, queue, takeover), keepAdded: true } : { insert: { songs, place: 'last' } };
     }
     case 'remove':
       return queue && { remove: queue.queue.entries.slice(action.index, action.index + 1).map(({ id }) => id) };
-    case 'shuffle': {
-      if (!queue) return undefined;
-      const { songs } = queue.queue;
-      const { index } = queue.place;
-      const shuffled = [...songs.slice(index, index + 1), ...shuffle(songs.toSpliced(index, 1))];
-      return { songs: shuffled, ...goingOn(queue, 0) };
-    }
+    case 'shuffle':
+      // Sending the songs again shuffles a list that is shuffled already.
+      return queue && { songs: queue.queue.songs, shuffle: true, ...goingOn(queue, queue.place.index) };
     case 'skip':
       return queue && skipped(action, queue);
   }

@@ -1,9 +1,11 @@
 // Connects queues to their owners' places in books and long recordings, by the rules in lib/playback.
 import type { SongId } from '../../lib/ids.ts';
-import type { EntryList } from '../../lib/music/queue-edits.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
+import { type EntryList, jumpedWithAdded } from '../../lib/music/queue-edits.ts';
 import type { Playhead } from '../../lib/playback/playhead.ts';
 import type { Progress } from '../../lib/playback/progress.ts';
-import type { Recording } from '../../lib/playback/resumable.ts';
+import { areOneBook, bookOf, type Recording } from '../../lib/playback/resumable.ts';
+import type { Track } from '../../lib/playback/shuffle-list.ts';
 import { type StartContext, startOf } from '../../lib/playback/start.ts';
 import type { Millis } from '../../lib/time.ts';
 import { positionInChapter, positionInFile } from '../../storage/library/spoken/cue-chapters.ts';
@@ -44,6 +46,19 @@ export class QueuePlaces {
 
   recordingOf(song: SongId | undefined): Recording | undefined {
     return recordingOf(song, this.#stores.library);
+  }
+
+  trackOf(id: SongId): Track {
+    const song = this.#stores.library.song(id);
+    const { works, movements } = song?.furtherDetails ?? NO_DETAILS;
+    const book = bookOf(this.recordingOf(id));
+    return {
+      title: works.length > 0 ? (song?.tags.title ?? '') : '',
+      works,
+      movements,
+      albumId: song?.album?.of.id,
+      book,
+    };
   }
 
   /** Puts the files that the library lists in place of the cue tracks and former files that an update has added. */
@@ -106,7 +121,18 @@ export class QueuePlaces {
 
     const { index, positionMs } = startOf(queue, { kind: 'resumes', positionMs: place.positionMs }, this.of(profile));
     const isThere = index === queue.index && positionMs === queue.positionMs;
-    return isThere ? owned : { ...owned, queue: { ...queue, index, positionMs, playing: false } };
+    if (isThere) return owned;
+
+    const list = this.continuedAt(queue, index);
+    const songs = list.entries === queue.entries ? queue.songs : list.entries.map(({ song }) => song);
+    return { ...owned, queue: { ...queue, ...list, songs, positionMs, playing: false } };
+  }
+
+  /** Moves a list to the file in which a book continues. Added songs that this would pass wait for the book's end. */
+  continuedAt(list: EntryList<QueueEntry>, index: number): EntryList<QueueEntry> {
+    const { entries } = list;
+    if (!entries.slice(list.index + 1, index).some(({ isAdded }) => isAdded)) return { entries, index };
+    return jumpedWithAdded(list, index, (a, b) => areOneBook(this.recordingOf(a.song), this.recordingOf(b.song)));
   }
 
   async changes(): Promise<readonly Change[]> {

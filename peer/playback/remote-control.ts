@@ -22,7 +22,8 @@ import {
   type QueueState,
   type Sounding,
 } from '../user-data/queues/queue.ts';
-import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
+import { withOneTurnEach } from './added-songs.ts';
+import { type Contents, editedContents, isEndless, withFeedback } from './edit-queue.ts';
 import { otherPeopleAfter, type OthersContext } from './other-people.ts';
 import { devicesOf, type QueuePosition, positionAt, queuesByDevice, speedOf } from './position.ts';
 import { type Press, type PressContext, updateFor } from './presses.ts';
@@ -139,6 +140,10 @@ function atStart(contents: Contents, start: Start, playing: boolean): Contents &
   return { ...contents, entries, index: contents.index + 1, positionMs: elsewhere.positionMs };
 }
 
+const withoutRepeat = ({ sounding }: Queue): Pick<Queue, 'sounding'> => ({
+  sounding: sounding && { ...sounding, repeat: 'off' },
+});
+
 /** The queue after an update, and the place that it has reached. @param own the queue before it, if there was one */
 function updated(
   update: ResolvedUpdate,
@@ -150,12 +155,15 @@ function updated(
   const before = own?.queue ?? EMPTY;
   const place = positionAt(before, now, lengthOf);
   const edited = editedContents(before, update, { now: Math.round(now), first, rules, places, isSent: update.isSent });
+  const inTurn = withOneTurnEach(edited, before, update, moment);
   const asked = { positionMs: update.positionMs, isPick: isPick(update) };
-  const { list: contents, positionMs: askedMs } = places.inListedFiles(who.profile, edited, asked);
+  const { list: contents, positionMs: askedMs } = places.inListedFiles(who.profile, inTurn, asked);
 
   const isOtherSong = currentOf(contents) !== currentOf(before);
+  // Repeat one would keep a radio on its first song.
+  const startsEndless = update.source !== undefined && isEndless(contents.source);
   if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined))
-    return { after: { ...before, ...contents } };
+    return { after: { ...before, ...contents, ...(startsEndless && withoutRepeat(before)) } };
 
   const canPlay = playableIn(before, rules);
   const hasRunOut =
@@ -199,7 +207,7 @@ function updated(
       devices,
       chosen: update.devices ? lamport + 1 : (sounding?.chosen ?? lamport + 1),
       placeAt: playing ? (update.placeAtMs ?? now) : now,
-      repeat: update.repeat ?? sounding?.repeat ?? 'off',
+      repeat: update.repeat ?? (startsEndless ? undefined : sounding?.repeat) ?? 'off',
       pressed: update.ifBeganAtMs === undefined ? lamport + 1 : (sounding?.pressed ?? 1),
       ...renewalAndSpeed(update, sounding, { song, devices }, moment),
     },

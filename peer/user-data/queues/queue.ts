@@ -1,6 +1,5 @@
 // A play queue: its songs, the position in them, and the devices that play it. Every computer has every queue, so a
 // queue outlives each of them and any device can control it. Older parts of the API call queues playback sessions.
-import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.ts';
@@ -13,8 +12,6 @@ export const QUEUES_TURN = 'queues';
 
 export interface QueueEntry extends Listed {
   readonly song: SongId;
-  /** Why a radio or autoplay chose the song. */
-  readonly reason?: ReasonJson | undefined;
   /** True if the song is outside the owner's limit, and plays because someone else has put it here. */
   readonly isSent?: boolean | undefined;
 }

@@ -1,16 +1,16 @@
 // Builds a queue from its session record and its list. The record holds a window onto the list, which is now only the
 // current song. Releases before 0.3 took the window for the whole queue, so this also works out what they did to it.
 import type { SongId } from '../../../lib/ids.ts';
-import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
+import { type EntryList, indexOfEntry, inserted, removed } from '../../../lib/music/queue-edits.ts';
 import type { SongRelations } from '../base/song-relations.ts';
-import type { MergedList } from './merge-list.ts';
+import { latestEdits, type MergedList } from './merge-list.ts';
 import { toPickedSongs } from './queue-tracks.ts';
 import { entriesOfSongs, NO_SOURCE, type Queue, type QueueEntry } from './queue.ts';
 import { checksumOf, type Cursor, type SessionRecord } from './session-record.ts';
 
 export interface ReadQueue {
   readonly queue: Queue;
-  /** Whether the queue is the stored list. If not, an older computer chose its songs, or it names cue tracks. */
+  /** Whether the queue is the stored list. If not, it has another order, or other songs, as for cue tracks. */
   readonly isListed: boolean;
 }
 
@@ -40,6 +40,26 @@ function inList(list: MergedList, cursor: Cursor, index: number, window: readonl
   return { entries: entries.toSpliced(place, 0, { id: cursor.entry, song, isAdded: false }), index: place };
 }
 
+/** A song that was added on one computer while another moved on lands before the current song, and would never play.
+ *  The cursor's index shows how many entries its writer didn't know there, and those are the newest.
+ *  @returns the list with such songs after the current one; undefined if there are none */
+function withOvertaken(
+  place: EntryList<QueueEntry>,
+  cursor: Cursor,
+  list: MergedList,
+): EntryList<QueueEntry> | undefined {
+  const { entries, index } = place;
+  if (index <= cursor.index || entries[index]?.id !== cursor.entry) return undefined;
+
+  const edits = latestEdits(list.editPages, list.ref);
+  const stampOf = ({ id }: QueueEntry): number => edits.get(id)?.stamp ?? 0;
+  const earlier = entries.slice(0, index);
+  const unknown = new Set(earlier.toSorted((a, b) => stampOf(a) - stampOf(b)).slice(cursor.index));
+  const overtaken = earlier.filter((entry) => entry.isAdded && unknown.has(entry));
+  if (overtaken.length === 0) return undefined;
+  return inserted(removed(place, new Set(overtaken.map(({ id }) => id))), overtaken, { place: 'next' });
+}
+
 /** Releases before 0.3 saved their edits and their new queues alike, as a whole window. If most of the window is still
  *  there, it was an edit, and the songs outside the window stay.
  *  @returns the entries before and after the window for an edit, and nothing for a new queue */
@@ -59,10 +79,11 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
 
   // The same checksum shows that no older computer has changed the window's songs, so the list is still the queue.
   if (cursor?.window.checksum === checksumOf(record.songs)) {
-    const place = inList(list, cursor, index, window);
+    const listed = inList(list, cursor, index, window);
+    const place = withOvertaken(listed, cursor, list) ?? listed;
     const { source, isComplete } = list;
     const queue = { ...state, ...place, songs: songsOf(place.entries), source, sleep, isComplete };
-    return { queue, isListed: true };
+    return { queue, isListed: place === listed };
   }
 
   const inside = entriesOfSongs(window);

@@ -87,6 +87,7 @@ const IN_BROWSER: Record<string, Action> = {
     run(scene) {
       const songs = someList(scene.random, scene.browser.person, scene.browser.book);
       say(scene, `Play on ${songs[0]?.album}`);
+      scene.house.queued.replace(scene.browser.person);
       scene.browser.web.playSongs(songs);
     },
   },
@@ -98,6 +99,7 @@ const IN_BROWSER: Record<string, Action> = {
       const songs = someList(random, browser.person, browser.book);
       const song = pick(random, songs);
       say(scene, `picks ${song.title}`);
+      house.queued.replace(browser.person);
       browser.web.playSongs(songs, { at: songs.indexOf(song) });
 
       await house.time.pass(0);
@@ -141,6 +143,7 @@ const IN_BROWSER: Record<string, Action> = {
       const button = pick(scene.random, ['stepBack', 'stepForward', 'skipBack', 'skipForward']);
       const before = { song: currentOf(scene)!, seconds: web.secondsNow() };
       say(scene, button);
+      if (button === 'skipBack') scene.house.queued.allowAgain();
       web[button]();
 
       const song = currentOf(scene)!;
@@ -155,6 +158,7 @@ const IN_BROWSER: Record<string, Action> = {
     run(scene) {
       const repeat = pick(scene.random, ['all', 'all', 'one', 'off']);
       say(scene, `Repeat ${repeat}`);
+      if (repeat === 'one') scene.house.queued.allowAgain();
       scene.browser.web.setRepeat(repeat);
     },
   },
@@ -220,6 +224,7 @@ const IN_APP: Record<string, Action> = {
     async run(scene) {
       const songs = someList(scene.random, scene.appUser);
       sayInApp(scene, `sets the jukebox to ${songs[0]?.album}, and starts it`);
+      scene.house.queued.replace(scene.appUser, { isWholeQueue: true });
       await useJukebox(scene, { kind: 'set', songs: songs.map(({ id }) => id) });
       await useJukebox(scene, { kind: 'start' });
     },
@@ -229,6 +234,7 @@ const IN_APP: Record<string, Action> = {
     isPossible: (scene) => hasJukebox(scene) && !scene.house.speaker.sound?.isPlaying,
     async run(scene) {
       sayInApp(scene, 'adds their album to the jukebox, and starts it');
+      scene.house.queued.replace(scene.appUser);
       await useJukebox(scene, { kind: 'add', songs: listOf(scene.appUser).map(({ id }) => id) });
       await useJukebox(scene, { kind: 'start' });
     },

@@ -31,7 +31,7 @@ interface Page {
 export class Browser {
   readonly name: string;
   readonly id: DeviceId;
-  readonly person: Person;
+  person: Person;
   /** The files that the book had when the page was last connected. */
   book = BOOK.files;
   readonly #options: BrowserOptions;

@@ -8,9 +8,10 @@ import { MoreSongs } from '../../../peer/playback/more-songs.ts';
 import type { OpenDevice } from '../../../peer/playback/open-devices.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
 import { Remote } from '../../../peer/playback/remote.ts';
+import type { RadioQuery } from '../../../peer/recommendations/suggestions.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { type PeopleInMemory, peopleInMemory } from '../../fixtures/parts/people.ts';
-import { library, songWith } from './music.ts';
+import { library, listOf, songWith } from './music.ts';
 import { EPOCH_MS, type Time, Timers } from './time.ts';
 
 /** The wait of `Remote.lost`, whose own timer isn't virtual. */
@@ -64,7 +65,14 @@ export class Computer {
     });
 
     const sources = { people: this.people, library: async () => library };
-    const suggestions = { radio: async () => [] };
+    // Autoplay, which asks for `musicOnly`, finds nothing, so that queues end.
+    const radio = async ({ musicOnly, limit }: RadioQuery) =>
+      musicOnly
+        ? []
+        : listOf('radio')
+            .slice(0, limit)
+            .map((song) => ({ song, why: '', reason: { kind: 'rest' } as const }));
+    const suggestions = { radio };
     this.#moreSongs = new MoreSongs({ ...sources, suggestions, availability: async () => () => true });
     this.remote = new Remote({
       ...sources,

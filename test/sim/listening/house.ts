@@ -23,6 +23,8 @@ import {
 } from './music.ts';
 import { type Device, Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
+import { QueuedSongs } from './queued.ts';
+import { type Ears, ENDING_MS } from './sound.ts';
 import { KitchenSpeaker } from './speaker.ts';
 import type { Time } from './time.ts';
 
@@ -42,6 +44,7 @@ export class House {
   readonly speaker: KitchenSpeaker;
   readonly browsers: readonly Browser[];
   readonly oracle: Oracle;
+  readonly queued: QueuedSongs = new QueuedSongs(this);
   readonly story: string[] = [];
   fault: string | undefined;
   isSplit = false;
@@ -118,9 +121,27 @@ export class House {
     return computer?.isUp === true && (computer === own || (own.isUp && !this.isSplit));
   }
 
+  #earsAt(device: Device): Ears {
+    const ears = this.oracle.earsAt(device);
+    let playing: Song | undefined;
+    return {
+      ...ears,
+      onStart: (song, positionMs) => {
+        // Music that moves at the last moment only finishes its song on the other device.
+        playing = song.durationMs - positionMs > ENDING_MS ? song : undefined;
+        this.queued.settle(song);
+        ears.onStart(song, positionMs);
+      },
+      onStop: (ending) => {
+        if (playing && ending === 'over') this.queued.heardToEnd(playing, device);
+        ears.onStop(ending);
+      },
+    };
+  }
+
   start(computer: Computer): void {
     computer.start();
-    if (computer === this.speaker.computer) this.speaker.start(this.oracle.earsAt(this.speaker), this.fail);
+    if (computer === this.speaker.computer) this.speaker.start(this.#earsAt(this.speaker), this.fail);
     this.#relink();
   }
 
@@ -144,12 +165,14 @@ export class House {
   }
 
   open(browser: Browser): void {
-    browser.open(this.oracle.earsAt(browser)).catch((error: Error) => this.fail(error.stack ?? ''));
+    browser.open(this.#earsAt(browser)).catch((error: Error) => this.fail(error.stack ?? ''));
   }
 
   /** Brings the oracle up to date, and checks where each computer would continue each work. */
   async check(): Promise<void> {
     this.oracle.catchUp(this.#linked, this.browsers);
+    if (this.#linked.length < this.computers.length) this.queued.allowTwoLists();
+    if (this.browsers.some(({ computer }) => !computer)) this.queued.allowCopies();
     for (const browser of this.browsers) if (browser.computer) browser.book = BOOK.files;
 
     for (const computer of this.computers.filter(({ isUp }) => isUp))

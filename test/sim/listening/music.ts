@@ -19,6 +19,12 @@ const albumOf = (person: Person) =>
     return file(`${person}'s song ${track}`, { ...tags, track, durationMs: SONG_MS });
   });
 
+const numbered = (name: string, length: number) =>
+  albumFiles(
+    Array.from({ length }, (_, i) => `${name} ${i + 1}`),
+    { album: name, durationMs: SONG_MS },
+  );
+
 const files = {
   book: albumFiles(['Tide 1', 'Tide 2', 'Tide 3'], { album: 'Tide', genre: ['Audiobook'], durationMs: 360_000 }),
   wholeBook: albumFiles(['Tide'], { album: 'Tide', genre: ['Audiobook'], durationMs: 1_080_000, codec: 'aac' }),
@@ -26,6 +32,12 @@ const files = {
   set: albumFiles(['DJ set'], { album: 'Live', durationMs: 1_260_000 }),
   Anna: albumOf('Anna'),
   Ben: albumOf('Ben'),
+  concert: ['Overture', 'Allegro', 'Largo', 'Presto', 'Waltz', 'Encore'].map((title, i) =>
+    file(title, { album: 'Concert', track: i + 1, durationMs: SONG_MS, works: i > 0 && i < 4 ? ['Symphony'] : [] }),
+  ),
+  playlist: numbered('Favourite', 4),
+  radio: numbered('Hit', 8),
+  singles: numbered('Single', 12),
 };
 
 const { wholeBook, ...atFirst } = files;

@@ -1,4 +1,4 @@
-// Listens to every device, and checks the three invariants:
+// Listens to every device, and checks three invariants. The fourth is in queued.ts.
 // 1. A book continues where that person heard it last (places.ts).
 // 2. What plays is what the queue showed, and never a song that its owner has hidden.
 // 3. A play counts for the person who started it.
@@ -69,7 +69,19 @@ export class Oracle {
   /** The times at which each song began, if it was heard to its end. Two that begin at once are one play. */
   readonly heardWhole = new Map<Song, Set<Millis>>();
   /** How often each invariant was put to the test. */
-  readonly checks = { places: 0, queues: 0, hidden: 0, plays: 0, trips: 0, offers: 0, cuts: 0 };
+  readonly checks = {
+    places: 0,
+    queues: 0,
+    hidden: 0,
+    plays: 0,
+    trips: 0,
+    offers: 0,
+    cuts: 0,
+    queued: 0,
+    works: 0,
+    playlists: 0,
+    switches: 0,
+  };
   readonly #options: OracleOptions;
   readonly #runs = new Map<Device, Run>();
   readonly #ended = new Map<Device, Run>();

@@ -7,6 +7,7 @@ import { House } from './house.ts';
 import { PEOPLE, resetLibrary, WORKS } from './music.ts';
 import type { Oracle } from './oracle.ts';
 import type { LoadPage } from './page.ts';
+import { QUEUE_ACTIONS } from './queue-actions.ts';
 import type { Action, Scene } from './scene.ts';
 import { inVirtualTime, Time } from './time.ts';
 import { TRIP } from './trip.ts';
@@ -23,8 +24,8 @@ export interface Outcome {
   readonly checks: Oracle['checks'];
 }
 
-function someAction(scene: Scene): Action | undefined {
-  const possible = ACTIONS.filter(({ isPossible }) => isPossible(scene));
+function someAction(scene: Scene, actions: readonly Action[]): Action | undefined {
+  const possible = actions.filter(({ isPossible }) => isPossible(scene));
   let left = scene.random() * possible.reduce((sum, { weight }) => sum + weight, 0);
   return possible.find(({ weight }) => (left -= weight) < 0);
 }
@@ -32,7 +33,7 @@ function someAction(scene: Scene): Action | undefined {
 async function live(
   house: House,
   random: Random,
-  { beginsWithTrip }: { readonly beginsWithTrip: boolean },
+  { beginsWithTrip, actions }: { readonly beginsWithTrip: boolean; readonly actions: readonly Action[] },
 ): Promise<void> {
   const { time, computers, browsers } = house;
   const marks: Scene['marks'] = new Map();
@@ -55,7 +56,7 @@ async function live(
     if (house.fault) return;
 
     const scene = someScene();
-    const action = step === 0 && beginsWithTrip && TRIP.isPossible(scene) ? TRIP : someAction(scene);
+    const action = step === 0 && beginsWithTrip && TRIP.isPossible(scene) ? TRIP : someAction(scene, actions);
     await action?.run(scene);
     await time.pass(SETTLE_MS + 1_000 * integerBetween(random, 0, random() < 0.25 ? 100 : 15));
   }
@@ -75,6 +76,7 @@ async function reconnect(house: House): Promise<void> {
   await time.pass(SETTLE_MS);
   await house.check();
   await house.checkPlays();
+  await house.queued.check();
 }
 
 export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false } = {}): Promise<Outcome> {
@@ -83,8 +85,10 @@ export function playStory(seed: number, loadPage: LoadPage, { isVerbose = false 
   return inVirtualTime(time, chance(seed, 'product'), async () => {
     const house = new House({ seed, time, loadPage, isVerbose });
     try {
+      // The other stories are mostly about books.
+      const actions = seed % 4 === 0 ? [...ACTIONS, ...Object.values(QUEUE_ACTIONS)] : ACTIONS;
       // A trip needs a calm house, which is rare later on.
-      await live(house, chance(seed, 'story'), { beginsWithTrip: seed % 3 === 0 });
+      await live(house, chance(seed, 'story'), { beginsWithTrip: seed % 3 === 0, actions });
       if (!house.fault) await reconnect(house);
       return { seed, story: [...house.story], fault: house.fault, checks: house.oracle.checks };
     } finally {

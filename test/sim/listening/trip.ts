@@ -29,6 +29,7 @@ async function listenAway(scene: Scene): Promise<Millis> {
   browser.setOnline(false);
   await pass(scene, SETTLE_MS);
 
+  scene.house.queued.replace(browser.person);
   browser.web.playSongs(browser.book);
   await pass(scene, pick(random, AWAY_MS));
   const offsetMs = offsetIn(browser.sound);
@@ -42,6 +43,7 @@ async function listenAway(scene: Scene): Promise<Millis> {
 async function listenAtHome(scene: Scene): Promise<boolean> {
   const { house, random, computer, appUser } = scene;
   const listenedMs = pick(random, AT_HOME_MS);
+  scene.house.queued.replace(scene.appUser, { isWholeQueue: true });
   await useJukebox(scene, { kind: 'set', songs: BOOK.files.map(({ id }) => id) });
   await useJukebox(scene, { kind: 'start' });
   await pass(scene, listenedMs);

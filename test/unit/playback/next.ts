@@ -52,12 +52,15 @@ t.test('a list with nothing but hidden songs plays, whatever was added to it', a
   const entries = [
     ...entriesOf('AB-'),
     { id: 7, song: 'c', isAdded: true },
-    { id: 8, song: 'D', isAdded: false, reason: {} },
+    { id: 8, song: 'D', isAdded: false, reason: { kind: 'rest' as const } },
   ];
   t.same(entries.map(playableIn({ entries, index: -1 }, rules)), [true, true, false, true, false]);
   t.same(songsToQueue([...'AB'], isHidden), { songs: [...'AB'], at: undefined });
   t.same(songsToQueue([...'AbCD'], isHidden, 2), { songs: [...'bC'], at: 1 });
-  t.equal(firstIndex(entriesOf('A-BcD'), rules, { isShuffled: true }), 3);
+  t.equal(
+    firstIndex(entriesOf('A-BcD'), rules, () => undefined),
+    3,
+  );
 });
 
 t.test('finding the next song looks at few of 10,000 entries', async (t) => {

@@ -37,6 +37,19 @@ t.test('a skip on one computer and edits on another both take effect', async (t)
   t.same([await a.order(), await b.order()], ['a[c]dx', 'a[c]dx']);
 });
 
+t.test('a song that is added while another computer moves on still gets its turn', async (t) => {
+  const [a, b] = await twoComputers('abcd');
+  await a.update({ insert: { songs: songs('w') } });
+  sync(a, b);
+  await a.update({ index: 2 });
+  await b.update({ insert: { songs: songs('x'), place: 'next' } });
+  sync(a, b);
+  t.same([await a.order(), await b.order()], ['aw[b]xcd', 'aw[b]xcd']);
+  await a.update({ index: 3 });
+  sync(a, b);
+  t.equal(await b.order(), 'awb[x]cd');
+});
+
 t.test('the later edit of an entry wins, whichever computer made it', async (t) => {
   for (const isReversed of [false, true]) {
     const [a, b] = await twoComputers('abcd');

@@ -6,7 +6,7 @@ import { chance } from '../../sim/chance.ts';
 import { House } from '../../sim/listening/house.ts';
 import { listOf, resetLibrary } from '../../sim/listening/music.ts';
 import { bundlePage } from '../../sim/listening/page.ts';
-import { describeFailure, playStory } from '../../sim/listening/story.ts';
+import { describeFailure, type Outcome, playStory } from '../../sim/listening/story.ts';
 import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
@@ -16,12 +16,12 @@ const RARE_SEEDS = [338, 1_039, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 
-t.test('books continue, queues play what they show, and plays count for who started them', async (t) => {
+t.test('books continue, queues keep songs and play what they show, and plays count for who started them', async (t) => {
   const outcomes = [];
   for (const seed of [...SEEDS, ...RARE_SEEDS]) outcomes.push(await playStory(seed, loadPage));
 
   t.same(outcomes.filter(({ fault }) => fault).map(describeFailure), []);
-  for (const kind of ['places', 'queues', 'hidden', 'plays', 'trips', 'offers', 'cuts'] as const)
+  for (const kind of Object.keys(outcomes[0]!.checks) as (keyof Outcome['checks'])[])
     t.ok(
       outcomes.some(({ checks }) => checks[kind] > 0),
       `the stories have checked ${kind}`,

@@ -3,6 +3,7 @@
 export const home = {
   stopped: 'Pick up where you left off',
   stoppedElsewhere: (when: string): string => `Last played on another device · ${when}`,
+  pausedOn: (devices: string): string => `Paused on ${devices}`,
   playsOn: (device: string): string => `Playing on ${device}`,
   playHere: 'Play here',
   playing: 'Now playing',

@@ -3,6 +3,7 @@ import type { Texts } from '../en/types.ts';
 export const home: Texts['home'] = {
   stopped: 'Continúa donde lo dejaste',
   stoppedElsewhere: (when) => `Última reproducción en otro dispositivo · ${when}`,
+  pausedOn: (devices) => `En pausa en ${devices}`,
   playsOn: (device) => `Sonando en ${device}`,
   playHere: 'Escuchar aquí',
   playing: 'Sonando ahora',

@@ -3,6 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { isAbandoned } from '../../state/player/abandoned.ts';
 import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -87,7 +88,9 @@ function stoppedHere(): Stopped | undefined {
 
   // The button shows the position only while the music is paused.
   if (isPlaying.value) return { song, source, then, told: words.playing, button: common.pause, goOn: toggle, restart };
-  return { song, source, then, told: words.stopped, button: resumeLabel(song, position.value), goOn: toggle, restart };
+  const isElsewhere = !playsHere.value && !activeDevices.value.every(isAbandoned);
+  const told = isElsewhere ? words.pausedOn(namesOf(activeDevices.value)) : words.stopped;
+  return { song, source, then, told, button: resumeLabel(song, position.value), goOn: toggle, restart };
 }
 
 /** The queue that this person played last on another device. */

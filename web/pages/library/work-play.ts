@@ -5,7 +5,7 @@ import { common } from '../../locales/texts.ts';
 import { filteredSource } from '../../state/player/filtered-source.ts';
 import { playSongs } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { albumMenuOf } from '../../widgets/library/album-play.ts';
+import { albumMenuOf } from '../../widgets/library/album-menu.ts';
 
 /** @param firstSong tells the work from the others on its album */
 export const workSource = (albumId: string, work: string, firstSong: string | undefined): Source =>

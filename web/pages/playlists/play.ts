@@ -5,6 +5,7 @@ import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api, isNotDownloaded } from '../../api/client.ts';
 import { isHidden } from '../../state/library/marks.ts';
 import { filteredSource } from '../../state/player/filtered-source.ts';
+import { withVersion } from '../../state/player/list-version.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
@@ -52,7 +53,11 @@ export async function playPlaylist(
   { at, isShuffled = false }: { readonly at?: number; readonly isShuffled?: boolean },
 ): Promise<void> {
   const whole = sourceOf({ id, name });
-  const source = filteredSource(whole, view?.q);
+  const filtered = filteredSource(whole, view?.q);
+  // A long playlist starts before all its songs are known.
+  const source =
+    matching > PAGE ? withVersion(filtered, JSON.stringify([matching, view?.sort, view?.descending])) : filtered;
+
   const offsets = Array.from({ length: Math.ceil(matching / PAGE) }, (_, i) => i * PAGE);
   // The page with the chosen song comes first, then what follows it. A mixed list may begin anywhere.
   const pending = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));

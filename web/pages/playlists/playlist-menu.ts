@@ -1,7 +1,7 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { api, urlOf } from '../../api/client.ts';
-import { queueItems } from '../../widgets/song-list/song-menu.ts';
+import { queueItems } from '../../widgets/song-list/queue-items.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { radio } from '../../locales/texts.ts';

@@ -6,7 +6,7 @@ import { isNotFound } from '../../api/client.ts';
 import { hasName, isGuest, profile } from '../../api/session.ts';
 import { isHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
-import { queueItems } from '../../widgets/song-list/song-menu.ts';
+import { queueItems } from '../../widgets/song-list/queue-items.ts';
 import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { playlists } from '../../locales/later-texts.ts';
 import { showToast } from '../../components/toast.tsx';

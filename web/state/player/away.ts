@@ -110,7 +110,8 @@ function leave(): void {
   });
 
   if (hasDownloads()) queue.value = withWholeList(queue.peek());
-  if (wasRemote || possible.some(({ insert }, i) => i < start && insert && insert.isAdded !== false)) missed = undefined;
+  if (wasRemote || possible.some(({ insert }, i) => i < start && insert && insert.isAdded !== false))
+    missed = undefined;
   updates.forEach(record);
 }
 

@@ -1,5 +1,6 @@
 // Records where the player goes: it notes the listener's places, and reports to the peers.
 import { computed, effect } from '@preact/signals';
+import { type EntryId, playedAddedAfter } from '../../../lib/music/queue-edits.ts';
 import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
 import { START_MS } from '../../../lib/playback/resumable.ts';
 import { handover } from '../../api/machines.ts';
@@ -54,12 +55,21 @@ interface MoveOptions extends Partial<Pick<Move<queues.Entry>, 'playing' | 'posi
   readonly heardAt?: number | undefined;
 }
 
+/** Songs that were added by hand play once, so they go when the list starts over. */
+function dropPlayed(remove: readonly EntryId[]): void {
+  queue.value = queues.withUpdate(queue.peek(), { remove });
+  // A peer does the same, but only hears of the last move that was made offline. That move has to be noted first.
+  if (queueSync.isDetached) queueMicrotask(() => void queueSync.update({ remove }));
+}
+
 /** Every move in the queue goes through this. The core decides where it starts, and which places the page notes. The
  *  peers decide again when it is reported, because they may know of a later place.
  *  @returns the position to start at, in seconds */
 export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOptions = {}): number {
   const { list = queue.peek(), playing = isPlaying.peek(), positionMs, fromSeconds = secondsNow(), heardAt } = options;
   const song = current.peek();
+  const startsOver = (cause === 'next' || cause === 'end') && list.entries === queue.peek().entries;
+  const played = startsOver ? playedAddedAfter(queue.peek(), list.index) : [];
   const isOwn = isMine(shown.peek());
   const songs = [...new Map([...list.entries, ...queue.peek().entries].map((one) => [one.song.id, one.song])).values()];
   const progress = isOwn || cause === 'list' || cause === 'pick in list' ? progressIn(songs) : undefined;
@@ -82,6 +92,7 @@ export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOpt
   guessedSeconds = isGuess ? start.positionMs / 1000 : undefined;
 
   if (list !== queue.peek() || index !== list.index) queue.value = { ...list, index };
+  if (played.length > 0) dropPlayed(played);
   return start.positionMs / 1000;
 }
 

@@ -36,6 +36,11 @@ export function keepPlace({ queue, ...place }: KeptPlace): void {
   store(STORED, JSON.stringify({ ...place, queue: short, unsent: unsent.peek(), user: userHere(), networkTag }));
 }
 
+export function forgetPlace(): void {
+  unsent.value = undefined;
+  store(STORED, 'null');
+}
+
 /** Nobody resumes what another account, or another house at this address, was playing. */
 export function keptPlace(): KeptPlace | undefined {
   const place = storedJson<KeptPlace & { readonly user: string | null; readonly networkTag?: string }>(STORED);

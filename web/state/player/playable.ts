@@ -19,9 +19,11 @@ export const hasDownloads = (): boolean => downloaded.value.songs.size > 0;
 /** A browser without downloads has nothing better to play, so its queue waits for a computer instead of skipping. */
 export const isSkipped = (song: SongJson): boolean => !canPlay(song) && hasDownloads();
 
+export const isHiddenEntry = ({ song }: Entry): boolean => isMine(shown.peek()) && isHidden(song);
+
 /** The entries of the shown queue that a peer would skip, because the listener has hidden their songs. */
 export function hiddenEntriesIn(list: EntryList<Entry>): ReadonlySet<EntryId> {
-  const plays = playableIn(list, { isHidden: ({ song }) => isMine(shown.peek()) && isHidden(song) });
+  const plays = playableIn(list, { isHidden: isHiddenEntry });
   return new Set(list.entries.flatMap((entry) => (plays(entry) ? [] : entry.id)));
 }
 

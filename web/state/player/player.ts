@@ -1,11 +1,12 @@
 // The player's commands. Its state is in now.ts.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { type EntryId, indexOfEntry, newEntryId, nextInQueue, shuffle } from '../../../lib/music/queue-edits.ts';
+import { type EntryId, indexOfEntry, newEntryId } from '../../../lib/music/queue-edits.ts';
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
 import { firstIndex, songsToQueue } from '../../../lib/playback/next.ts';
 import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { areOneBook } from '../../../lib/playback/resumable.ts';
+import { shuffledSongs } from '../../../lib/playback/shuffle-list.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
@@ -17,6 +18,7 @@ import './sound-settings.ts';
 import { withAllowed } from './explicit.ts';
 import { hidden, isAmong, isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
+import { hasVersion, isFrom, withVersion } from './list-version.ts';
 import { noteHeard, reportPosition, moveInQueue, queueSync } from './moves.ts';
 import {
   begin,
@@ -58,7 +60,9 @@ export function jumpTo(index: number | undefined, cause: 'next' | 'pick' = 'pick
   const opensBook = isAudiobook(target.song) && !isAudiobook(current.peek());
   // The songs that were added by hand stay next in line, unless the jump goes to the next song anyway.
   const keepAdded =
-    nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
+    cause === 'pick' &&
+    queue.value.entries.some(({ isAdded }) => isAdded) &&
+    index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
   // A jump starts paused music as Play does, so it must not leave that to devices that are gone. Music that is playing
   // stays where it is, because one slow answer from its computer is enough for a speaker to seem offline.
@@ -162,11 +166,22 @@ function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly Son
   return [kept.map(([, song]) => song), { ...start, at: keptAt, ...(rest && { rest: wantedRest }) }];
 }
 
+/** The Play button of a list. It pauses or resumes that list, unless the list may have changed since it was started.
+ *  @param play ends in `playSongs`, which knows the songs, and resumes after all if they are the same */
+export function playOrPause(source: queues.Source, play: () => unknown): unknown {
+  const isLoaded = isFrom(queue.peek(), source) && (isPlaying.peek() || !hasVersion(queue.peek().source));
+  return isLoaded ? toggle() : play();
+}
+
 /** Plays a list from one of its songs on. */
 export function playSongs(all: readonly SongJson[], asked: Start = {}): void {
   if (all.length === 0) return;
+  const source = asked.source && withVersion(asked.source, all.map(({ id }) => id).join());
+  const isUnchanged = source && hasVersion(source) && isFrom(queue.peek(), source);
+  if (isUnchanged && !isPlaying.peek() && asked.at === undefined && asked.isShuffled === false) return toggle();
+
   const { songs: list, at: picked } = songsToQueue(all, isHidden, asked.at);
-  const requested = { ...asked, at: picked };
+  const requested = { ...asked, source, at: picked };
   const isInOrder = requested.isShuffled === undefined && isAudiobook(list[requested.at ?? 0]);
   const [songs, start] = withoutLeftOut(list, isInOrder ? { ...requested, isShuffled: false } : requested);
   const choice = (choices += 1);
@@ -196,9 +211,10 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
   const { isShuffled = before.source.isShuffled, source } = start;
   const entries = songs.map((song, id) => ({ id, song, isAdded: false }));
-  const { at: index = firstIndex(entries, { isAvailable: ({ song }) => canPlay(song) }, start) } = start;
-  // Repeat was meant for the music before the book.
-  if (isAudiobook(songs[index])) repeat.value = 'off';
+  const shuffleBy = start.isShuffled ? ({ song }: queues.Entry): SongJson => song : undefined;
+  const { at: index = firstIndex(entries, { isAvailable: ({ song }) => canPlay(song) }, shuffleBy) } = start;
+  // Repeat was meant for the music before the book, or before the shuffle that has no end.
+  if (isAudiobook(songs[index]) || source?.isLibrary) repeat.value = 'off';
 
   const firstEntry = newEntryId();
   const ids = songs.map(({ id }) => id);
@@ -233,8 +249,9 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
 
   const how = { devices: activeDevices.value, isJump: true, isChosen, isPicked };
   if (shufflesHere) {
-    for (const update of snapshotOf(queue.peek()).updates) void queueSync.update(update);
-    reportPosition(how, { index: 0, repeat: repeat.peek() });
+    const snapshot = snapshotOf(queue.peek());
+    for (const update of snapshot.updates) void queueSync.update(update);
+    reportPosition(how, { index: snapshot.index, repeat: repeat.peek() });
     return firstEntry;
   }
 
@@ -273,7 +290,7 @@ export interface PlayRequest extends Start {
 
 /** A list that has no order of its own, such as a genre. It doesn't turn Shuffle on, which would stay on afterwards. */
 export const inRandomOrder = (songs: readonly SongJson[], source?: SourceUpdate): PlayRequest => ({
-  songs: shuffle(songsToShuffle(songs, ({ id }) => isLeftOutOfShuffle(id), source?.href)),
+  songs: shuffledSongs(songsToShuffle(songs, ({ id }) => isLeftOutOfShuffle(id), source?.href)),
   source,
 });
 

@@ -68,6 +68,8 @@ export class QueueSync {
   readonly #handoff = new Handoff(() => this.#player.position()?.isPlaying);
   /** True from sending a new list until the peers have said what is playing. The player's song may be an earlier one. */
   #isStarting = false;
+  /** True if this page has paused the shown queue or chosen its devices, and it hasn't played since. */
+  #hasPausedHere = false;
   /** True if someone else sent the shown queue to this device. */
   #wasSentHere = false;
   /** The `stateOf` a queue that was left playing on this device. That queue isn't switched to until it changes, because
@@ -121,6 +123,10 @@ export class QueueSync {
     return this.#isStarting;
   }
 
+  get hasPausedHere(): boolean {
+    return this.#hasPausedHere;
+  }
+
   get hasUnsent(): boolean {
     return !this.#updates.isEmpty;
   }
@@ -153,6 +159,7 @@ export class QueueSync {
     selectedQueue.value = owner;
     this.#hasSlept = false;
     this.#invalidate();
+    if (update.playing === false || update.devices) this.#hasPausedHere = true;
     if (update.devices) this.#handoff.switchTo(update.devices);
     if (this.#local) {
       this.#local(update);
@@ -270,7 +277,7 @@ export class QueueSync {
     });
     if (this.#hasChangedSince(count) || !isShown(owner)) return;
     this.#isStarting = false;
-    if (response === undefined) return isListed ? undefined : this.#leave(owner);
+    if (response === undefined) return isListed ? undefined : this.leave(!isSame(owner, ownQueue.peek()));
 
     const page = { entries: before?.entries ?? [], ...response };
     const { version, length, source, next, speed, playing, positionMs } = page;
@@ -348,6 +355,7 @@ export class QueueSync {
     this.#player.pauseAfterSleep();
     const own = this.#positionOverruling(page);
     this.#applied = page;
+    if (page.playing) this.#hasPausedHere = false;
     this.#hasSlept = false;
     if (own && own.isPlaying !== page.playing) return this.report(own, { hasSlept: !own.isPlaying });
 
@@ -369,13 +377,14 @@ export class QueueSync {
     });
   }
 
-  /** Stops following a queue that no longer exists, or is hidden from this listener since it left this device. */
-  #leave(owner: Owner): void {
+  /** Stops following the shown queue, because it no longer exists, or isn't this listener's to follow any more. */
+  leave(leavesDevices = true): void {
     this.#timeline = undefined;
+    this.#invalidate();
     batch(() => {
       this.#player.follow();
       selectedQueue.value = null;
-      if (!isSame(owner, ownQueue.peek())) this.#handoff.switchNow([device]);
+      if (leavesDevices) this.#handoff.switchNow([device]);
     });
   }
 

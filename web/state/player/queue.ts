@@ -1,18 +1,16 @@
 // The part of the queue that this page shows: the songs around the current one. The whole queue is on the peers.
 import type { QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
-import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { countAdded, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
 import { recordingOfSong } from '../../../lib/playback/known-progress.ts';
 import { nextIndex, type Repeat } from '../../../lib/playback/next.ts';
-import { areOneBook } from '../../../lib/playback/resumable.ts';
+import { areOneBook, bookOf } from '../../../lib/playback/resumable.ts';
 import { updatedList } from '../../../lib/playback/update-list.ts';
 import { isStored } from '../../api/offline.ts';
 import type { Update } from './queue-updates.ts';
 
 export interface Entry extends Listed {
   readonly song: SongJson;
-  readonly reason?: ReasonJson | undefined;
   /** This is set if autoplay chose the song from the downloads, so that no peer knows the entry. */
   readonly isLocal?: boolean;
 }
@@ -55,6 +53,7 @@ export function withUpdate(queue: Queue, update: Update, songs: readonly SongJso
     entryOf,
     songOf: ({ song }) => song.id,
     areOneBook: (a, b) => areOneBook(recordingOfSong(a.song), recordingOfSong(b.song)),
+    trackOf: ({ song }) => ({ ...song, book: bookOf(recordingOfSong(song)) }),
     isShuffled,
     isEndless: queue.source.isLibrary || queue.source.radio !== null,
   });

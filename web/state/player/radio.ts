@@ -35,7 +35,11 @@ export async function startSongRadio(song: SongJson): Promise<void> {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);
   if (!isPlaying.peek()) toggle();
-  const isAccepted = await queueSync.update({ clear: true, source: withShortHref(sourceOf(beginning)) });
+  const isAccepted = await queueSync.update({
+    clear: true,
+    keepAdded: true,
+    source: withShortHref(sourceOf(beginning)),
+  });
   await queueSync.fetchShown();
   if (isAccepted) navigate(hrefOf(beginning));
 }

@@ -2,11 +2,11 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { toggleLike } from '../../state/library/marks.ts';
-import { addToPlaylist } from '../song-list/song-menu.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
 import { isMenuOpen } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, isSheetOpen, openSheet, Sheet } from '../../components/sheet.tsx';
-import { undoToast } from '../../components/toast.tsx';
+import { showError, undoToast } from '../../components/toast.tsx';
 import { likeTargetOf } from '../player/like-playing.tsx';
 import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
 import { pressPlay } from '../../state/player/any-music.ts';
@@ -85,6 +85,8 @@ function like(song: SongJson): void {
   void toggleLike(kind, id);
 }
 
+const songMenu = lazyModule(() => import('../song-list/song-menu.ts'));
+
 const ACTIONS: Readonly<Record<string, () => void>> = {
   ' ': pressPlay,
   ArrowLeft: () => stepBy(-STEP_SECONDS),
@@ -98,7 +100,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   r: cycleRepeat,
   '/': goToSearch,
   l: onCurrent(like),
-  a: onCurrent((song) => addToPlaylist([song])),
+  a: onCurrent((song) => songMenu().then(({ addToPlaylist }) => addToPlaylist([song]), showError)),
   q: toggleQueue,
   w: toggleLarge,
   h: () => navigate('/house'),

@@ -1,18 +1,11 @@
-// Actions for a whole album.
+// Plays a whole album.
 import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { isGuest } from '../../api/session.ts';
-import { startRadio } from '../../state/player/radio.ts';
-import { common, radio, songMenu as words } from '../../locales/texts.ts';
-import type { MenuItem } from '../../components/menu.tsx';
 import { showError } from '../../components/toast.tsx';
 import { isBook } from '../../state/library/book-progress.ts';
 import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
-import { isLiked, toggleLike } from '../../state/library/marks.ts';
-import { addToPlaylist, correct, deleteItems, goToArtistItem, queueItems } from '../song-list/song-menu.ts';
-import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 
@@ -45,30 +38,4 @@ export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>, first?: SongJso
 export function playInItsBook(song: SongJson): Promise<void> | undefined {
   if (!song.albumId || !isBook([song])) return undefined;
   return playAlbum({ id: song.albumId, name: song.album ?? '' }, song).catch(showError);
-}
-
-export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
-  const [artist] = album.artists;
-  const everywhere: MenuItem[] = queueItems(tracks);
-  if (!isBook(tracks))
-    everywhere.push({
-      icon: 'radio',
-      text: radio.fromIt,
-      act: () => startRadio({ from: [album.id], name: album.name }),
-    });
-  everywhere.push(copyLinkItem(`/albums/${album.id}`));
-  if (artist !== undefined) everywhere.push(goToArtistItem(artist.id));
-  if (isGuest.value) return everywhere;
-  return [
-    ...everywhere,
-    {
-      icon: 'heart',
-      text: isLiked(album.id) ? words.loveNoMore : common.love,
-      worksOffline: true,
-      act: () => toggleLike('albums', album.id),
-    },
-    { icon: 'list', text: words.addToPlaylist, worksOffline: true, act: () => addToPlaylist(tracks) },
-    { icon: 'pen', text: words.correct, act: () => correct(tracks) },
-    ...deleteItems(tracks),
-  ];
 }

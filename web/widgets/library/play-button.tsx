@@ -3,8 +3,9 @@ import { useRef } from 'preact/hooks';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
-import { toggle } from '../../state/player/player.ts';
-import { currentOf, isAutoplayed, type Source } from '../../state/player/queue.ts';
+import { isFrom } from '../../state/player/list-version.ts';
+import { playOrPause, toggle } from '../../state/player/player.ts';
+import type { Source } from '../../state/player/queue.ts';
 import { common, songMenu as words } from '../../locales/texts.ts';
 import { useTitleBar } from '../layout/title-bar.tsx';
 
@@ -33,11 +34,11 @@ interface PlayLampProps {
 
 export function PlayButton(options: PlayLampProps) {
   const { source, disabled = false, isOnCover = false, isInRow = false, text = common.play, play } = options;
-  const isSource = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
-  const isHere = options.isLoaded ?? isSource;
-  const sounds = isHere && isPlaying.value;
+  const { isLoaded } = options;
+  const sounds = (isLoaded ?? isFrom(queue.value, source)) && isPlaying.value;
 
-  const press = (): unknown => (isHere ? toggle() : attempt(play));
+  const start = (): unknown => attempt(play);
+  const press = (): unknown => (isLoaded === undefined ? playOrPause(source, start) : isLoaded ? toggle() : start());
   const label = sounds ? common.pause : words.playNow(source.name);
   const props = { isPlaying: sounds, disabled, onClick: press };
   const round = <RoundButton {...props} class={sounds ? 'sounds' : ''} aria-label={label} />;

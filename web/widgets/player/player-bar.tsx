@@ -10,7 +10,8 @@ import { player as words } from '../../locales/texts.ts';
 import { LikePlaying } from './like-playing.tsx';
 import { isNarrow } from '../../components/media-query.ts';
 import { isOnControl } from '../../components/is-on-control.ts';
-import { songMenuOf } from '../song-list/song-menu.ts';
+import { lazyModule } from '../../components/lazy-module.ts';
+import { showError } from '../../components/toast.tsx';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
@@ -30,7 +31,12 @@ import { followSwipe } from '../../components/swipe.ts';
 import { afterLongPress } from '../../components/long-press.ts';
 import { machines } from '../../api/machines.ts';
 
-const openSongMenu = (event: Event, song: SongJson): void => openMenu(event, titleOf(song), songMenuOf([song]));
+const songMenu = lazyModule(() => import('../song-list/song-menu.ts'));
+
+function openSongMenu(event: Event, song: SongJson): void {
+  event.preventDefault();
+  songMenu().then(({ songMenuOf }) => openMenu(event, titleOf(song), songMenuOf([song])), showError);
+}
 
 const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: boolean }) => (
   <div

@@ -15,7 +15,7 @@ import { copyLinkItem } from '../../state/copy-link.ts';
 import { runOrExplain } from '../../components/needs-computer.tsx';
 import { isSongOutOfReach } from '../../components/download-mark.tsx';
 
-function enqueue(songs: readonly SongJson[], where: InsertPlace, message: (count: number) => string): void {
+export function enqueue(songs: readonly SongJson[], where: InsertPlace, message: (count: number) => string): void {
   const playable = songsToQueue(songs, isHidden).songs.filter((song) => !isSongOutOfReach(song));
   if (playable.length === 0 && songs.length > 0) showToast(common.notDownloadedMore);
   else addSongs(playable, where, message(playable.length));
@@ -23,18 +23,6 @@ function enqueue(songs: readonly SongJson[], where: InsertPlace, message: (count
 
 export const playNext = (songs: readonly SongJson[]): void => enqueue(songs, 'next', words.isNext);
 export const addToQueue = (songs: readonly SongJson[]): void => enqueue(songs, 'queue', words.isInQueue);
-const playLast = (songs: readonly SongJson[]): void => enqueue(songs, 'last', words.isInQueue);
-
-/** The menu items that queue a whole list, such as an album. */
-export function queueItems(songs: readonly SongJson[] | (() => Promise<readonly SongJson[]>)): MenuItem[] {
-  const item = (icon: 'addToQueue' | 'playLast' | 'playNext', add: typeof playNext): MenuItem => ({
-    icon,
-    text: words[icon],
-    worksOffline: true,
-    act: () => (typeof songs === 'function' ? songs().then(add) : add(songs)),
-  });
-  return [item('playNext', playNext), item('addToQueue', addToQueue), item('playLast', playLast)];
-}
 
 const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
 const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));

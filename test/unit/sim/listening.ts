@@ -56,3 +56,41 @@ t.test('an episode that ends during a failover is finished on a computer that ne
 
   t.same(finished, [episodes[0]!.id]);
 });
+
+t.test('Play starts on the phone where it is pressed, unless that one is a remote control', async (t) => {
+  resetLibrary();
+  const time = new Time();
+
+  const heard = await inVirtualTime(time, chance(1, 'product'), async () => {
+    const house = new House({ seed: 1, time, loadPage, isVerbose: false });
+    for (const computer of house.computers) house.start(computer);
+    for (const browser of house.browsers) house.open(browser);
+    await time.pass(15_000);
+
+    const [first, second] = house.browsers.map(({ web }) => web);
+    const steps = [
+      () => second.setProfile('Anna'),
+      () => first.playSongs(listOf('Anna')),
+      second.toggle,
+      second.toggle,
+      first.toggle,
+      second.toggle,
+      () => first.setProfile('Ben'),
+      () => first.playSongs(listOf('Ben')),
+      () => second.setProfile('Ben'),
+    ];
+    const albums = [];
+    for (const step of steps) {
+      step();
+      await time.pass(3_000);
+      albums.push(house.browsers.map(({ sound }) => sound?.song?.album[0] ?? '-').join(''));
+    }
+
+    for (const browser of house.browsers) browser.close({ isCrash: true });
+    for (const computer of house.computers) house.crash(computer);
+    return albums;
+  });
+
+  t.same(heard.slice(0, 6), ['--', 'A-', '--', 'A-', '--', '-A']);
+  t.same(heard.slice(6), ['-A', 'BA', 'B-'], "another person leaves Anna's devices alone, and stops her music here");
+});

@@ -226,3 +226,19 @@ t.test('a radio only counts as started if the computer accepts it', async (t) =>
   await start('accepted');
   t.strictSame(started, ['accepted']);
 });
+
+t.test('a song that was queued away from home plays once on Repeat all, and Play last every round', async (t) => {
+  const { web, shown, bothOrders, setAway } = await playing(t);
+  setAway(true);
+  web.setRepeat('all');
+  web.addSongs(named('x'), 'queue', '');
+  web.addSongs(named('y'), 'last', '');
+  t.equal(shown(), '[a]xbcdy');
+  for (let i = 0; i < 7; i += 1) {
+    web.next();
+    await pass();
+  }
+  t.equal(shown(), 'a[b]cdy');
+  setAway(false);
+  t.same(await bothOrders(), ['a[b]cdy', 'a[b]cdy']);
+});

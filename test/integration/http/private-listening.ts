@@ -40,9 +40,10 @@ async function play(profile: 'Anna' | 'Ben', ids: readonly string[]): Promise<vo
       await act(profile, 'POST /api/plays', { song: id, listenedMs: 1_000, at: Date.now() - day * DAY_MS + i * 1_000 });
 }
 
-/** Responses that change by themselves. Other tests check the log, the house page and recommendations. */
+/** Responses that change by themselves, such as a ZIP with its dates. Other tests check the log, the house page and
+ *  recommendations. */
 const CHANGING =
-  /\/(healthz|metrics|status|time|roles|safe|leave|house|log|machines|computers?|storage|sample|speed-test|mixes|similar|path)\b/;
+  /\/(healthz|metrics|status|time|roles|safe|leave|house|log|machines|computers?|storage|sample|speed-test|mixes|similar|path|zip)\b/;
 
 /** Fields that follow the clock, or that count the versions of a cached list. */
 const CHANGING_FIELDS = /"(createdAtMs|toMs|placeAtMs|positionMs|lastUsedOn|version)":[^,}]+/g;

@@ -1,7 +1,7 @@
 // Faults in the playback core, each of which the quick run of the simulation of listening has to find.
 import type { Mutation } from '../mutation.ts';
 
-const trace = { file: 'sim/listening', claim: 'books continue, queues play what they show' };
+const trace = { file: 'sim/listening', claim: 'books continue, queues keep songs' };
 
 export const LISTENING_FAULTS: readonly Mutation[] = [
   {

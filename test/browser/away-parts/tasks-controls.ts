@@ -6,6 +6,8 @@ export type Outcome =
   | { readonly kind: 'plays' | 'shuffles'; readonly songs: readonly string[] }
   /** These songs follow the current one. */
   | { readonly kind: 'queues'; readonly songs: readonly string[] }
+  /** These songs wait for the list that is playing. */
+  | { readonly kind: 'extends'; readonly songs: readonly string[] }
   /** The song that the control names plays. */
   | { readonly kind: 'song' }
   /** These songs play in any order, and Shuffle stays as it was. */
@@ -50,6 +52,13 @@ const menu = (songs: readonly string[], at = PAGE_MENU): Control[] => [
   { at, isInMenu: true, name: 'Start radio', outcome: RADIO },
 ];
 
+const playLast = (songs: readonly string[], at = PAGE_MENU): Control => ({
+  at,
+  isInMenu: true,
+  name: 'Play last',
+  outcome: { kind: 'extends', songs },
+});
+
 /** The computer chooses a mix's songs, so the test doesn't know them. */
 const playMixNext = (at: string): Control => ({
   at,
@@ -67,10 +76,11 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
   '/playlists/:id': [
     ...playAndShuffle(PLAYLIST),
     song('Low Tide'),
+    playLast(PLAYLIST),
     ...menu(PLAYLIST),
     ...atHome(song(undefined, '.suggested')),
   ],
-  '/albums/:id': [...playAndShuffle(ALBUM), song('Seven Spoons'), ...menu(ALBUM)],
+  '/albums/:id': [...playAndShuffle(ALBUM), song('Seven Spoons'), playLast(ALBUM), ...menu(ALBUM)],
   '/liked': [...playAndShuffle(LIKED), song('Blue Plates')],
   '/artists/:id': [...playAndShuffle(ALBUM), song('Seven Spoons'), { at: ACTIONS, name: 'Radio', outcome: RADIO }],
   '/genres/:id': [
@@ -80,6 +90,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
   '/decades/:id': [{ at: ACTIONS, name: 'Play', outcome: ANY }],
   '/songs': [{ at: '.library-bar button', name: 'Shuffle all', outcome: ANY }, song('Driftwood')],
   '/playlists': [
+    playLast(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),
     ...menu(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),
     ...holding(/^/, menu(PLAYLIST, 'main .playlist-tiles a[href^="/playlists/"]')),
   ],
@@ -129,6 +140,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     { at: ACTIONS, name: 'Shuffle', outcome: ANY },
     { at: ACTIONS, name: 'Start radio', outcome: RADIO },
     song(),
+    playLast([]),
     playMixNext(PAGE_MENU),
   ),
   '/charts': atHome(song('Kettle')),

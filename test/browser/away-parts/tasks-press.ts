@@ -52,6 +52,16 @@ async function playsNext(screen: Screen, songs: readonly string[]): Promise<void
   await screen.becomes(() => screen.has('.queue h3', 'Next in queue'), false);
 }
 
+async function playsLater(screen: Screen, songs: readonly string[]): Promise<void> {
+  await screen.sees('.toast', /added to queue/);
+  await screen.go('/playing?view=queue');
+  await screen.until(
+    `${songs} to come later`,
+    () => screen.queue(),
+    (titles) => titles.slice(1).join().includes(songs.join()),
+  );
+}
+
 async function check({ screen, isAway }: Scene, outcome: Outcome, title: string): Promise<void> {
   switch (outcome.kind) {
     case 'song':
@@ -66,6 +76,8 @@ async function check({ screen, isAway }: Scene, outcome: Outcome, title: string)
       return screen.sees('main .player-controls [aria-pressed=true]', 'Shuffle');
     case 'queues':
       return playsNext(screen, outcome.songs);
+    case 'extends':
+      return playsLater(screen, outcome.songs);
     case 'any':
       return playsQueue(screen, (queue) => (isAway ? haveSameSongs(queue, DOWNLOADED) : queue.length > 1));
     case 'radio':

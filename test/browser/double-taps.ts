@@ -1,21 +1,19 @@
 // A button that creates, restores or deletes acts once on a double tap, on every page. Toggles act on every tap.
-import type { Locator, Page } from 'playwright-core';
+// The pages for backups, files and this computer are in double-taps-upkeep.ts.
+import type { Locator } from 'playwright-core';
 import { contentId } from '../../lib/ids.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { asMachine, PASSWORD } from '../fixtures/private-house.ts';
 import { home, songsOf } from '../fixtures/whole-peer.ts';
-import { until } from '../lab/until.ts';
 import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { makePrivate } from './app-parts/login.ts';
-import { hold, PHONE, shows } from './app-parts/visitor.ts';
+import { button, doubleTaps, secondClick } from './app-parts/tap-twice.ts';
+import { PHONE, shows } from './app-parts/visitor.ts';
 
 const BOOK = { name: 'Tide Tables', artist: 'Ida Wren', genre: 'Audiobook', songs: { 'Tide Chapter': 5 } };
-
-const button = (within: Page | Locator, name: string | RegExp): Locator =>
-  within.getByRole('button', { name, exact: true }).first();
 
 appTest('double taps', async (t, watch) => {
   const where = await home(t);
@@ -32,27 +30,7 @@ appTest('double taps', async (t, watch) => {
   const main = page.locator('main');
   const dialog = page.getByRole('dialog');
   const item = (name: string): Locator => page.getByRole('menuitem', { name, exact: true });
-  const posts: string[] = [];
-  page.on('request', (request) => request.method() === 'POST' && posts.push(new URL(request.url()).pathname));
-
-  /** Taps twice before any answer has arrived, and checks the number of requests to a path. */
-  async function tapTwice(control: Locator, path: RegExp, expected = 1): Promise<void> {
-    await control.click({ trial: true });
-    posts.length = 0;
-    const release = await hold(page, '**/api/**', (request) => request.method() === 'POST');
-    await control.evaluate((element: any) => [element.click(), element.click()]);
-    release();
-    const count = (): number => posts.filter((one) => path.test(one)).length;
-    await until(`${path} is requested`, count, (now) => now >= expected);
-    await watch.settled(page);
-    await page.unrouteAll({ behavior: 'wait' });
-    t.equal(count(), expected, `${path}`);
-  }
-
-  async function step(title: string, body: () => Promise<unknown>): Promise<void> {
-    await t.resolves(body(), title);
-    if (await dialog.isVisible()) await page.keyboard.press('Escape');
-  }
+  const { posts, step, tapTwice } = doubleTaps(t, watch, page);
 
   await step('Playlists: a form, a menu item, Undo and Put back', async () => {
     await button(main, labels.playlists.new).click();
@@ -198,8 +176,7 @@ appTest('double taps', async (t, watch) => {
     posts.length = 0;
     await button(main, 'Save as playlist').click();
     await watch.settled(page);
-    await page.mouse.down({ clickCount: 2 });
-    await page.mouse.up({ clickCount: 2 });
+    await secondClick(page);
     await watch.settled(page);
     t.equal(posts.filter((path) => path === '/api/playlists').length, 1);
   });

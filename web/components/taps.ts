@@ -1,5 +1,6 @@
 // Makes a button or form ignore taps until its action has been answered, so that nothing is created, restored or
 // deleted twice. Buttons need no code for this: a POST that is sent during a tap holds the control that was tapped.
+// So does a change to the downloads or uploads of this browser (api/local-change.ts).
 import { requestHooks } from '../api/client.ts';
 
 /** Toggles act on every tap. */
@@ -70,5 +71,6 @@ export function holdTap(answer: Promise<unknown>): void {
 requestHooks.onPost = (path, answer) => {
   if (!PLAYBACK.test(path)) holdTap(answer);
 };
+requestHooks.onLocalChange = holdTap;
 addEventListener('click', (event) => noteTap(event, (event.target as Element).closest('button')), true);
 addEventListener('submit', (event) => noteTap(event, event.submitter ?? (event.target as Element)), true);

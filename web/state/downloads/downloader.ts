@@ -4,6 +4,7 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
+import { localChange } from '../../api/local-change.ts';
 import { downloaded } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { status } from '../../api/status.ts';
@@ -116,12 +117,12 @@ export class Downloader {
     return audio !== undefined && !(audio.isAhead && audio.kbps);
   }
 
-  async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
+  readonly add = localChange(async ({ href, name }: Omit<Download, 'songs'>): Promise<void> => {
     const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
     await this.save(list);
     // The next refresh of the lists tries again.
     await storeListCovers([list], this.owner.store).catch(() => this.invalidate());
-  }
+  });
 
   async save(list: Download): Promise<void> {
     await this.owner.store.set('list', list.href, list);
@@ -129,7 +130,7 @@ export class Downloader {
     this.retry();
   }
 
-  async remove(href: string): Promise<void> {
+  readonly remove = localChange(async (href: string): Promise<void> => {
     const { store } = this.owner;
     const songs = this.#songsOf((this.lists.peek() ?? []).filter((list) => list.href === href));
     await store.delete('list', [href]);
@@ -141,7 +142,7 @@ export class Downloader {
 
     if (isPlayerTab.peek()) await this.#deleteUnwanted();
     this.retry();
-  }
+  });
 
   /** The stored songs that no download needs. There are none during playback, which would store them again. */
   clearable(): string[] {
@@ -150,11 +151,11 @@ export class Downloader {
     return [...this.audio.keys()].filter((id) => !listed.has(id));
   }
 
-  async clear(ids: readonly string[]): Promise<void> {
+  readonly clear = localChange(async (ids: readonly string[]): Promise<void> => {
     await this.owner.store.delete('audio', ids);
     batch(() => ids.forEach((id) => this.audio.delete(id)));
     this.#tabs.postMessage('');
-  }
+  });
 
   retry(): void {
     this.failed.clear();

@@ -2,6 +2,7 @@
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { uploadFiles, type UploadProgress } from '../../../lib/api/upload-client.ts';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
+import { localChange } from '../../api/local-change.ts';
 import { hasName, permanentName } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
 import { uploads as words } from '../../locales/later-texts.ts';
@@ -66,10 +67,10 @@ export class Job {
     this.#remove();
   }
 
-  retry(): void {
+  readonly retry = localChange((): void => {
     this.#remove();
     upload(this.#files);
-  }
+  });
 
   #remove(): void {
     jobs.value = jobs.value.filter((job) => job !== this);

@@ -1,5 +1,6 @@
 // The uploads that this browser has started, remembered so that their results can be shown after a reload.
 import { computed, signal } from '@preact/signals';
+import { localChange } from '../../api/local-change.ts';
 import { permanentName } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 
@@ -28,4 +29,4 @@ function save(list: readonly Receipt[]): void {
 }
 
 export const keepReceipt = (receipt: Receipt): void => save([receipt, ...without(receipt.id)]);
-export const dropReceipt = (id: string | undefined): void => save(without(id));
+export const dropReceipt = localChange((id: string | undefined): void => save(without(id)));

@@ -26,7 +26,7 @@ const DOS_PAGES = ['cp437', 'cp850', 'cp852', 'cp857', 'cp737', 'cp862', 'cp720'
 export type CodePage = (typeof CODE_PAGES)[number] | 'utf-8';
 export type Page = CodePage | (typeof DOS_PAGES)[number];
 
-/** Macs saved playlists, sheets and tables in Mac Roman, but hardly any tags, where offering it garbles western albums. */
+/** Macs saved playlists and tables in Mac Roman, but hardly any tags, where offering it garbles western albums. */
 export const FILE_PAGES: readonly CodePage[] = CODE_PAGES;
 export const TAG_PAGES: readonly CodePage[] = CODE_PAGES.filter((page) => page !== 'macintosh');
 export const ZIP_PAGES: readonly Page[] = [...DOS_PAGES, ...TAG_PAGES];

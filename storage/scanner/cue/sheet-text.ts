@@ -1,5 +1,4 @@
 // Turns the bytes of a cue sheet into text, in the way of an album's tags.
-import { FILE_PAGES } from '../../../lib/text/code-pages.ts';
 import { rawOf } from '../../../lib/text/decode.ts';
 import { isUnicode, readUnicode } from '../../../lib/text/unicode.ts';
 import { type DecodeHints, tagDecoderFor } from '../tags/tag-decoder.ts';
@@ -15,6 +14,6 @@ const textsIn = (bytes: Uint8Array): Buffer[] =>
 
 export function sheetTextOf(bytes: Uint8Array, hints: DecodeHints): { text: string; isUnsure: boolean } {
   if (isUnicode(bytes)) return { text: readUnicode(bytes), isUnsure: false };
-  const { decode, isUnsure } = tagDecoderFor(textsIn(bytes), hints, FILE_PAGES);
+  const { decode, isUnsure } = tagDecoderFor(textsIn(bytes), hints);
   return { text: decode(bytes), isUnsure: isUnsure() };
 }

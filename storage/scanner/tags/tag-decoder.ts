@@ -39,9 +39,9 @@ interface Choice extends Guess {
   readonly isFresh?: boolean;
 }
 
-function choose(sample: Sample, { tagEncoding = '', earlier }: DecodeHints, usual: readonly CodePage[]): Choice {
+function choose(sample: Sample, { tagEncoding = '', earlier }: DecodeHints): Choice {
   const named = pagesNamedIn(tagEncoding);
-  const offered: readonly CodePage[] = named.length > 0 ? ['windows-1252', ...named] : usual;
+  const offered: readonly CodePage[] = named.length > 0 ? ['windows-1252', ...named] : TAG_PAGES;
   if (earlier === undefined) return sample.guess(offered);
 
   const gave = pagesThatGave(earlier, sample);
@@ -55,14 +55,14 @@ function choose(sample: Sample, { tagEncoding = '', earlier }: DecodeHints, usua
   return isConfirmed || !stored.isSure ? { ...fresh, isFresh: true } : stored;
 }
 
-/** Makes a decoder for the tags of one album, or for a cue sheet. @param usual the pages if none is named */
-export function tagDecoderFor(texts: readonly Uint8Array[], hints: DecodeHints = {}, usual = TAG_PAGES): Decoder {
+/** Makes a decoder for the tags of one album, or for a cue sheet. */
+export function tagDecoderFor(texts: readonly Uint8Array[], hints: DecodeHints = {}): Decoder {
   const { earlier } = hints;
   const sample = new Sample(texts);
   let choice: Choice | undefined;
 
   const read = (field: string): string => {
-    const text = sample.read(field, () => (choice ??= choose(sample, hints, usual)));
+    const text = sample.read(field, () => (choice ??= choose(sample, hints)));
     if (earlier === undefined || choice?.isFresh || isInEarlier(text, earlier)) return text;
 
     // Releases up to 0.9 could store one text of an album in another page than the rest.

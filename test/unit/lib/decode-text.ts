@@ -158,11 +158,9 @@ t.test('a few titles in another language are read right in a long English playli
   t.ok(readText(encodeText(oneWord, 'windows-1251')) === oneWord, 'and so is a single word');
 });
 
-t.test('a table or sheet from an old Mac is read in Mac Roman, and tags only if it is named', async (t) => {
+t.test('a table from an old Mac is read in Mac Roman, and tags only if it is named', async (t) => {
   const titles = ['Cœur d’été', 'Zoé Lefèvre', 'À demain'];
   t.equal(readText(encodeText(titles.join('\r'), 'macintosh')), titles.join('\r'));
-  const sheet = titles.map((title) => `TITLE "${title}"\r`).join('');
-  t.equal(sheetTextOf(encodeText(sheet, 'macintosh'), {}).text, sheet);
   t.strictSame(readAlbum(encoded(titles, 'macintosh'), { tagEncoding: 'macintosh' }), titles);
 });
 

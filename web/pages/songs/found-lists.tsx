@@ -57,7 +57,7 @@ export function useFoundLists(query: string, suggested: readonly PlaylistJson[] 
   const own = inLibraryOrder((playlists.value ?? []).filter((one) => isMine(one) && matches(one))).slice(0, SHOWN);
   const liked = { href: '/liked', name: common.likedPage, detail: home.kinds.liked };
   const mixLists = (mixes.value?.mixes ?? []).map((mix) => ({
-    href: `/mixes/${mix.id}`,
+    href: `/mixes/${mix.key ?? mix.id}`,
     name: nameOf(mix),
     detail: home.kinds.mix,
     cover: mix.covers[0],

@@ -56,7 +56,7 @@ export function MixesShelf() {
               <Waiting />
             ) : (
               <ArchedTile
-                href={`/mixes/${mix.id}`}
+                href={`/mixes/${mix.key ?? mix.id}`}
                 name={nameOf(mix)}
                 detail={aboutOf(mix)}
                 covers={mix.covers.slice(0, 1)}

@@ -7,7 +7,7 @@ export interface WorkTrack {
 }
 
 /** Files with a PART tag often have the work as their title, to which the scanner adds the movement. */
-function workInTitle({ title, movements }: WorkTrack): string {
+export function workInTitle({ title, movements }: WorkTrack): string {
   const ending = `: ${movements?.[0]?.name}`;
   return title.endsWith(ending) ? title.slice(0, -ending.length) : '';
 }

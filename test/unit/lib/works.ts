@@ -1,6 +1,6 @@
 // Works as headings in an album.
 import t from 'tap';
-import { movementTitle } from '../../../lib/music/movements.ts';
+import { movementTitle, splitTitle } from '../../../lib/music/movements.ts';
 import { worksOf } from '../../../lib/music/works.ts';
 
 const track = (title: string, ...works: string[]) => ({ title, works });
@@ -35,4 +35,14 @@ t.test('a row leaves out what its heading says, and nothing else', async (t) => 
   t.strictSame(rows('Requiem', 'Requiem aeternam - Kyrie', 'Sanctus'), ['Requiem aeternam - Kyrie', 'Sanctus']);
   t.strictSame(rows('Ida', 'Act 1: Dawn', 'Act 1: Dusk'), ['Act 1: Dawn', 'Act 1: Dusk']);
   t.strictSame(rows('', 'Intro: One'), ['Intro: One']);
+});
+
+t.test('without a heading, a title is divided into its work and its movement', async (t) => {
+  t.strictSame(splitTitle(track('Ida: Act 1: Dawn', 'Ida')), ['Ida: ', 'Act 1: Dawn']);
+  t.strictSame(splitTitle({ title: 'Suite: Air', movements: [{ name: 'Air' }] }), ['Suite: ', 'Air']);
+  t.strictSame(splitTitle(track('Marsh: Octet: IV. Finale: Presto')), ['Marsh: Octet: ', 'IV. Finale: Presto']);
+  t.strictSame(splitTitle(track('Octet - II. Andante')), ['Octet - ', 'II. Andante']);
+
+  for (const title of ['Stay', 'Stay - Remastered', 'Intro: I Stay', 'II. Andante'])
+    t.strictSame(splitTitle(track(title, 'Stay')), ['', title]);
 });

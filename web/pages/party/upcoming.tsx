@@ -12,6 +12,7 @@ import { isSameName } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { party, removeFromParty, refreshParty } from '../../state/player/party.ts';
 import { mayChange } from './control.ts';
+import { SongTitle } from '../../components/song-names.tsx';
 import { partyPage as words } from '../../locales/later-texts.ts';
 
 type Entry = PartyJson['songs'][number];
@@ -24,7 +25,7 @@ export const EntryNames = ({ entry: { song, by, isFiller } }: { readonly entry: 
   song && (
     <span class="party-names">
       <b class="cut" dir="auto">
-        {titleOf(song)}
+        <SongTitle song={song} />
       </b>
       <span class="soft cut" dir="auto">
         {artistOf(song)}

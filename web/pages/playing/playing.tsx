@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { splitTitle } from '../../../lib/music/movements.ts';
 import { DevicesButton } from '../../widgets/devices/devices-button.tsx';
 import { EqualiserButton } from '../../widgets/player/equaliser-button.tsx';
 import { shownName } from '../../api/computer-names.ts';
@@ -18,6 +19,7 @@ import { CloseOnBack } from '../../components/close-on-back.ts';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { goBack } from '../../components/navigate.ts';
+import { SongTitle } from '../../components/song-names.tsx';
 import { number } from '../../locales/format.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { isStreaming, useIsDemo } from '../../widgets/player/source.tsx';
@@ -65,10 +67,15 @@ function swipeCover(event: PointerEvent): void {
   followSwipe(event, { ...SKIP_SWIPES, ...(scrollY <= 0 && { down: { icon: 'down', act: goBack } }) });
 }
 
+/** Pop songs have composers too, but only a classical work is known by its composer. */
+const isMovement = (song: SongJson): boolean => song.movements !== undefined || splitTitle(song)[0] !== '';
+
 const Title = ({ song }: { readonly song: SongJson }): VNode => (
   <div class="line playing-title">
     <div class="playing-names">
-      <h1 dir="auto">{titleOf(song)}</h1>
+      <h1 dir="auto">
+        <SongTitle song={song} />
+      </h1>
       <div class="cut">
         {(song.artists?.length ?? 0) > 0 ? (
           song.artists?.map(({ id, name }, i) => (
@@ -85,6 +92,11 @@ const Title = ({ song }: { readonly song: SongJson }): VNode => (
           </span>
         )}
       </div>
+      {isMovement(song) && (
+        <p class="soft small cut" dir="auto">
+          {song.composers?.join(', ')}
+        </p>
+      )}
       {chapterName.value && (
         <p class="playing-chapter cut" dir="auto">
           {chapterName.value}

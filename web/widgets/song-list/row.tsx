@@ -1,6 +1,7 @@
 // A row of a song list.
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { splitTitle } from '../../../lib/music/movements.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -50,6 +51,8 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
   const song = list.songOf(item);
   const missing = song ? undefined : list.missing?.(item);
   const title = song ? titleOf(song) : missing?.title || common.unknownTitle;
+  const [work, name] = splitTitle({ ...song, title: list.shortTitle?.(item) || title });
+  const marked = (text: string) => (list.marked === undefined ? text : <Highlighted text={text} words={list.marked} />);
   const durationMs = song?.durationMs ?? missing?.durationMs ?? 0;
 
   const isCurrent = list.isCurrent?.(item) ?? (song !== null && current.value?.id === song.id);
@@ -104,15 +107,12 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
       </span>
       <div class="song-names cut">
         <span role="gridcell" class="song-title" dir="auto">
+          {work && <span class="title-work cut">{marked(work)}</span>}
           {song && <SongMark song={song} />}
           {song?.explicit === 'explicit' && (
             <span class="explicit" role="img" aria-label={words.explicit} title={words.explicit} />
           )}
-          {list.marked === undefined ? (
-            list.shortTitle?.(item) || title
-          ) : (
-            <Highlighted text={title} words={list.marked} />
-          )}
+          {marked(name)}
         </span>
         {(detail || isOutOfReach) && (
           <span role="gridcell" class="song-detail soft small cut" dir="auto">

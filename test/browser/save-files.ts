@@ -44,7 +44,9 @@ appTest('menus save files, and show a mix in music apps', async (t, watch) => {
     t.match(await readFile(await download.path(), 'latin1'), `01 - ${song.artist} - ${song.title}.wav`);
   }
 
-  await page.goto(`${peer.httpUrl}/mixes/${NEW_TO_YOU}`);
+  // A mix's position changes when the mixes are rebuilt, so its tile has to name its key.
+  await page.goto(peer.httpUrl);
+  await page.locator(`main a[href="/mixes/${NEW_TO_YOU}"]`).tap();
   for (const checked of [false, true]) {
     await openMenu(labels.mixes.names.new());
     await page.getByRole('menuitemcheckbox', { name: labels.playlists.showInApps, checked }).tap();

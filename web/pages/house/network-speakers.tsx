@@ -2,6 +2,7 @@
 import { api } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
+import { holdTap } from '../../components/taps.ts';
 import { showError } from '../../components/toast.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
@@ -10,8 +11,9 @@ import { devicePicker as words } from '../../locales/later-texts.ts';
 
 const setDiscovery = (isOn: boolean): Promise<unknown> => api('POST /api/network-speakers', { body: { isOn } });
 
+/** Requests to devices count as playback, which holds no button by itself. */
 const unhide = (id: string): void =>
-  void api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(showError);
+  holdTap(api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(showError));
 
 export function NetworkSpeakers() {
   const { isOn, hidden = [] } = useQuery('GET /api/network-speakers', {}, ['playing', 'members']).value.value ?? {};

@@ -5,6 +5,7 @@ import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import { profile } from '../../api/session.ts';
 import { withQuery } from '../../components/navigate.ts';
 import { Person } from '../../components/person.tsx';
+import { holdTap } from '../../components/taps.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { playlists as words, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
@@ -46,7 +47,7 @@ function move(playlist: OpenPlaylist, moves: readonly Move<ItemJson>[]): void {
 function remove(playlist: OpenPlaylist, items: readonly ItemJson[]): void {
   const { saved, undo } = playlist.takeOut(items);
   showToast(words.tookOut(describe(items)), undo);
-  saved.catch(showError);
+  holdTap(saved.catch(showError));
 }
 
 const itemsOf = (playlist: OpenPlaylist): LongItems<ItemJson> => ({

@@ -1,5 +1,5 @@
 // A button that creates, restores or deletes acts once on a double tap, on every page. Toggles act on every tap.
-// The pages for backups, files and this computer are in double-taps-upkeep.ts.
+// The other pages are in double-taps-upkeep.ts and double-taps-people.ts.
 import type { Locator } from 'playwright-core';
 import { contentId } from '../../lib/ids.ts';
 import { settledPeer } from '../fixtures/peer.ts';

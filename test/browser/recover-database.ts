@@ -8,6 +8,7 @@ import { hasSongs } from '../fixtures/houses/lost-house.ts';
 import { startProgram } from '../fixtures/released.ts';
 import { GROUP } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
+import { button, doubleTaps } from './app-parts/tap-twice.ts';
 
 appTest('the owner of a lone private house recovers its database without a terminal', async (t, watch) => {
   const attic = await withMusic(t, 'attic', { '1.flac': song(1) });
@@ -38,7 +39,7 @@ appTest('the owner of a lone private house recovers its database without a termi
   await dialog.getByRole('button', { name: 'Recover database' }).click();
   await dialog.getByRole('radio', { name: 'Anna' }).check();
   await dialog.locator('[type=password]').fill('a brand new password');
-  await dialog.getByRole('button', { name: 'Finish restoring' }).click();
+  await doubleTaps(t, watch, page).tapTwice(button(dialog, 'Finish restoring'), /database\/recover$/);
   await dialog.getByText(/\/invit\w+#./).waitFor();
   await page.getByRole('button', { name: 'Recover database', includeHidden: true }).waitFor({ state: 'detached' });
   t.match(await (await page.request.get(`${http}/api/session`)).json(), { machine: true, user: { name: 'Anna' } });

@@ -20,10 +20,11 @@ const KIDS = ['Ducklings'];
 
 const choiceOn = (page: Page) => page.getByRole('combobox', { name: 'Library to show' });
 
-/** Waits until the page names exactly these albums. */
+/** Waits until the page names exactly these albums. Similar artists, who are named after theirs, may come later. */
 const albumsOn = (page: Page, wanted: readonly string[]) =>
   eventually(async () => {
-    const text = await page.locator('main').innerText();
+    const [similar = ''] = await page.locator('.similar-artists').allInnerTexts();
+    const text = (await page.locator('main').innerText()).replace(similar, '');
     return NAMES.filter((name) => text.includes(name));
   }, wanted);
 

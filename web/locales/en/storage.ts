@@ -127,9 +127,7 @@ export const folders = {
   removeInBackup: (folder: string): string =>
     `Songs that are only in ${folder} will leave the library for everyone. They stay in the backup, from which you can restore them.`,
   show: 'Show folder and file names',
-  showMore:
-    'Everyone can then browse it. Even while this is off, a file without tags is named after its path, ' +
-    'and a book’s series after its folder.',
+  showMore: 'Everyone can then browse it. Without tags, a path always names a song or a book’s series.',
   libraries: 'Libraries',
   librariesMore: 'Keep a folder such as Kids or Christmas apart from your other music.',
   makeLibrary: 'Make a library',

@@ -133,9 +133,7 @@ export const folders: Texts['folders'] = {
   removeInBackup: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,
   show: 'Mostrar nombres de carpetas y archivos',
-  showMore:
-    'Todos podrán explorarla. Aunque esté desactivado, un archivo sin etiquetas se nombra según su ruta, ' +
-    'y la serie de un libro, según su carpeta.',
+  showMore: 'Todos podrán explorarla. Sin etiquetas, la ruta siempre da títulos y series.',
   libraries: 'Bibliotecas',
   librariesMore: 'Separa una carpeta, como Niños o Navidad, del resto de tu música.',
   makeLibrary: 'Crear una biblioteca',

@@ -18,7 +18,7 @@ appTest('a refused folder and the firewall of Windows are explained in Spanish',
   const file = join(music, '0.wav');
   await field.fill(file);
   await field.press('Enter');
-  await page.getByText(`No se puede leer ${file}.`).waitFor();
+  await page.getByText('Eso no es una carpeta.').waitFor();
 
   await page.goto(`${peer.httpUrl}/house#add`);
   for (const isWindows of [false, true]) {

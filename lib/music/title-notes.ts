@@ -27,7 +27,7 @@ export const isTitleExtra = (note: string): boolean => GUESTS.test(note) || FILM
 
 const ANY_NOTE = new RegExp(` ?${NOTE.source}|${DASH.source}((?:(?!${DASH.source}| ?[([]).)+)`, 'g');
 const REMASTER = '(?:digital(?:ly)? )?re-?master(?:ed|izad[oa])?(?: version| edition)?';
-/** One note that a dash divides, with its year on either side. */
+/** Matches a remaster note that a dash divides from its year, in either order. */
 const SPLIT_REMASTER = new RegExp(`([-–—] |[([])(?:\\d{4} [-–—] ${REMASTER}|${REMASTER} [-–—] \\d{4})\\b`, 'gi');
 /** Guest artists outside brackets. After a number, "ft" means feet. */
 const UNBRACKETED_GUESTS = /(?:\s(?:feat\.?|featuring)|(\D)\sft\.?)\s.*?(?= [-–—] | ?[()[\]]|$)/i;

@@ -13,7 +13,7 @@ function stringsIn(value: unknown): string[] {
 /** Before this version of the tag reader, which release 0.11 has, a named page often lost to the detector's guess. */
 const OBEYING_VERSION = 11;
 
-/** An option that wasn't obeyed differs from any that is set now, so the names that it failed to cure are read anew. */
+/** An option that wasn't obeyed differs from any that is set now, so the names that it didn't cure are read again. */
 function tagEncodingOf({ readAs }: StoredFile): string {
   const [version, pages = ''] = readAs.split(' ');
   return Number(version) < OBEYING_VERSION && !['', 'utf-8'].includes(pages) ? readAs : pagesNamedIn(pages).join();

@@ -108,7 +108,7 @@ interface FoundCue {
   readonly sheetPath: string | undefined;
   readonly hasUnreadSheets: boolean;
   readonly hasLegacySheets: boolean;
-  /** That sheet, if its code page is a doubtful guess. */
+  /** The path of the sheet that was used, if its code page is a doubtful guess. */
   readonly unsureSheet: string | undefined;
 }
 

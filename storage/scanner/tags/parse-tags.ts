@@ -15,8 +15,8 @@ import { withoutTagKeys } from '../formats/layout-mp4.ts';
 import { findChunk } from '../formats/layout-riff.ts';
 import { ID3V2_HEADER_BYTES, leadingTags, synchsafe } from '../formats/layout-tags.ts';
 import type { Layout } from '../formats/layout.ts';
-import { MENDERS } from '../formats/mended-heads.ts';
-import { mp4AudioBytes } from '../formats/mended-mp4.ts';
+import { HEAD_REPAIRS } from '../formats/repaired-heads.ts';
+import { mp4AudioBytes } from '../formats/repaired-mp4.ts';
 import type { OggStream } from '../formats/layout-ogg.ts';
 import { flacHeadOf } from '../formats/ogg-flac.ts';
 
@@ -97,11 +97,11 @@ async function parse(
 
   const isReadable = async (file: Buffer): Promise<boolean> =>
     !(await parseOnce(bufferSource(file), container)).isPartial;
-  const head = await MENDERS[container]?.(fromOffset(source, headAt), isReadable);
+  const head = await HEAD_REPAIRS[container]?.(fromOffset(source, headAt), isReadable);
   if (head === undefined) return parsed;
 
-  const mended = await parseOnce(bufferSource(head), container);
-  return { ...combined(parsed, mended), format: { ...parsed.format, ...mended.format } };
+  const repaired = await parseOnce(bufferSource(head), container);
+  return { ...combined(parsed, repaired), format: { ...parsed.format, ...repaired.format } };
 }
 
 export interface ParsedFile {

@@ -51,7 +51,7 @@ async function meet(...computers: ReturnType<typeof computer>[]): Promise<void> 
   }
 }
 
-t.test('undoing an unlike gives a song its place back, and liking it anew puts it on top', async (t) => {
+t.test('undoing an unlike gives a song its place back, and liking it again puts it on top', async (t) => {
   const { stars, likes } = computer('a');
   await stars.star(anna, [song]);
   await stars.star(anna, [other]);

@@ -1,4 +1,4 @@
-// Who may control the party, and the queue that they control.
+// The permission to control the party, and the party's queue.
 import { computed } from '@preact/signals';
 import { hasAccess, hasName, isGuest, profile, profiles, session } from '../../api/session.ts';
 import { isInvited, party } from '../../state/player/party.ts';

@@ -1,4 +1,4 @@
-// Which picture stands for an album whose folder has a cover file.
+// The cover of an album whose folder has a cover file.
 import t from 'tap';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import { toSongJson } from '../../../../peer/library/song-json.ts';

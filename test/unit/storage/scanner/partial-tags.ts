@@ -80,7 +80,7 @@ t.test('an M4A that was stored without tags and length gets them back, and is no
 const comments = Object.entries({ TITLE: 'Ferry', ARTIST: 'Lena', GENRE: 'Folk', ALBUM: 'Blue Hour' });
 const damagedFlac = DAMAGES['with an item that is too long']?.(flac({ tags: { comments } })) as Buffer;
 
-/** As a more patient parser has read it. */
+/** The description that a more tolerant parser would have stored. */
 const withAllTags = (read: FileDescription): FileDescription => ({
   ...read,
   tags: { ...read.tags, album: 'Blue Hour', albumArtist: '', genre: ['Folk'] },

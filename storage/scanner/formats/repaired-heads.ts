@@ -3,8 +3,8 @@
 import { CONTAINER_PARTS_MAX, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { ByteSource } from '../byte-source.ts';
 import type { Container } from './formats.ts';
-import { mendedAsf } from './mended-asf.ts';
-import { type IsReadable, mendedMp4 } from './mended-mp4.ts';
+import { repairedAsf } from './repaired-asf.ts';
+import { type IsReadable, repairedMp4 } from './repaired-mp4.ts';
 
 const FLAC_PADDING = 1;
 const FLAC_COMMENTS = 4;
@@ -31,11 +31,11 @@ function firstWavPackBlock(source: ByteSource): Buffer | undefined {
   return size > TAG_READ_BYTES_MAX ? undefined : source.read(0, size);
 }
 
-type Mend = (source: ByteSource, isReadable: IsReadable) => Promise<Buffer | undefined> | Buffer | undefined;
+type Repair = (source: ByteSource, isReadable: IsReadable) => Promise<Buffer | undefined> | Buffer | undefined;
 
-export const MENDERS: Partial<Record<Container, Mend>> = {
-  asf: mendedAsf,
+export const HEAD_REPAIRS: Partial<Record<Container, Repair>> = {
+  asf: repairedAsf,
   flac: flacWithoutComments,
-  mp4: mendedMp4,
+  mp4: repairedMp4,
   wavpack: firstWavPackBlock,
 };

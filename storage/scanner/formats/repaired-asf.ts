@@ -2,7 +2,7 @@
 // which ffmpeg writes into every file with chapters.
 import { CONTAINER_PARTS_MAX, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import type { ByteSource } from '../byte-source.ts';
-import type { IsReadable } from './mended-mp4.ts';
+import type { IsReadable } from './repaired-mp4.ts';
 
 const GUID_BYTES = 16;
 /** An object starts with its GUID and its size. */
@@ -23,7 +23,7 @@ function objectOf(guid: string, countBytes: number, parts: readonly Buffer[]): B
 const headerOf = (objects: readonly Buffer[]): Buffer => objectOf(HEADER_GUID, 6, objects);
 const attributeListOf = (attributes: readonly Buffer[]): Buffer => objectOf(ATTRIBUTES_GUID, 2, attributes);
 
-async function mendedAttributes(object: Buffer, isReadable: IsReadable): Promise<Buffer> {
+async function repairedAttributes(object: Buffer, isReadable: IsReadable): Promise<Buffer> {
   const attributes: Buffer[] = [];
   // An attribute is the size of its name, the name, the type of its value, the size of that, and the value.
   for (let i = 0, at = OBJECT_HEADER_BYTES + 2; i < CONTAINER_PARTS_MAX && at + 2 <= object.byteLength; i++) {
@@ -39,7 +39,7 @@ async function mendedAttributes(object: Buffer, isReadable: IsReadable): Promise
 }
 
 /** @returns undefined if the header is cut off before its first object, or too large to read */
-export async function mendedAsf(source: ByteSource, isReadable: IsReadable): Promise<Buffer | undefined> {
+export async function repairedAsf(source: ByteSource, isReadable: IsReadable): Promise<Buffer | undefined> {
   const size = source.size < FIRST_CHILD_AT ? Infinity : source.read(GUID_BYTES, 4).readUInt32LE();
   if (size > TAG_READ_BYTES_MAX) return undefined;
   const header = source.read(0, size);
@@ -51,7 +51,7 @@ export async function mendedAsf(source: ByteSource, isReadable: IsReadable): Pro
 
     const object = header.subarray(at, end);
     const hasAttributes = object.toString('hex', 0, GUID_BYTES) === ATTRIBUTES_GUID;
-    objects.push(hasAttributes ? await mendedAttributes(object, isReadable) : object);
+    objects.push(hasAttributes ? await repairedAttributes(object, isReadable) : object);
     at = end;
   }
   return headerOf(objects);

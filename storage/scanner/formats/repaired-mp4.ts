@@ -67,7 +67,7 @@ async function readableItems(list: Buffer, isReadable: IsReadable): Promise<Buff
   return items;
 }
 
-async function mendedBox(name: string, body: Buffer, isReadable: IsReadable): Promise<Buffer> {
+async function repairedBox(name: string, body: Buffer, isReadable: IsReadable): Promise<Buffer> {
   if (name === 'ilst') return box(name, await readableItems(body, isReadable));
   const wanted = CHILDREN.get(name);
   if (wanted === undefined) return box(name, [body]);
@@ -77,7 +77,7 @@ async function mendedBox(name: string, body: Buffer, isReadable: IsReadable): Pr
   const children = childrenOf(body.subarray(hasVersion ? 4 : 0)).filter((child) => wanted.includes(child.name));
 
   const parts: Buffer[] = [];
-  for (const child of children) parts.push(await mendedBox(child.name, child.body, isReadable));
+  for (const child of children) parts.push(await repairedBox(child.name, child.body, isReadable));
   return box(name, name === 'meta' ? [Buffer.alloc(4), box('hdlr', [Buffer.alloc(25)]), ...parts] : parts);
 }
 
@@ -97,7 +97,7 @@ export function mp4AudioBytes(source: ByteSource): number {
 }
 
 /** @returns a file with the tags and the description of the tracks, or undefined if they are missing or too large */
-export async function mendedMp4(source: ByteSource, isReadable: IsReadable): Promise<Buffer | undefined> {
+export async function repairedMp4(source: ByteSource, isReadable: IsReadable): Promise<Buffer | undefined> {
   const first = (name: string) =>
     bodiesAt(source, { start: 0, end: source.size }, [name])
       .slice(0, 1)
@@ -109,6 +109,7 @@ export async function mendedMp4(source: ByteSource, isReadable: IsReadable): Pro
   if (movie.length === 0 || sizeOf(needed) > TAG_READ_BYTES_MAX) return undefined;
 
   const parts: Buffer[] = [];
-  for (const { name, start, bytes } of needed) parts.push(await mendedBox(name, source.read(start, bytes), isReadable));
+  for (const { name, start, bytes } of needed)
+    parts.push(await repairedBox(name, source.read(start, bytes), isReadable));
   return Buffer.concat(parts);
 }

@@ -1,7 +1,7 @@
 // Puts the current files of a book that was cut again into a queue in place of its former ones, which stored queues,
 // music apps, playlists and a phone's downloads still name.
 import type { SongId } from '../../../lib/ids.ts';
-import { ENTRY_ID_MAX, type EntryList } from '../../../lib/music/queue-edits.ts';
+import { ENTRY_ID_MAX, type EntryId, type EntryList } from '../../../lib/music/queue-edits.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { type RecutFile, sameMomentIn } from '../../../storage/library/spoken/cuts.ts';
 import type { SongRelations } from '../base/song-relations.ts';
@@ -40,35 +40,57 @@ function filesInPlaceOf({ cut, current, startMs, endMs }: RecutFile): SongId[] {
   return ids.slice(first, Math.max(first + 1, ids.indexOf(end.song) + Math.sign(end.positionMs)));
 }
 
-/** A file that the list has already isn't added again. @returns undefined if there is no former file */
+/** The entries that may take the place of each entry; undefined unless it is a former file. A file's id derives from the
+ *  first entry that holds any of it, so it stays the same while a computer that lacks the new cut plays on.
+ *  @param playingFile the file in which the current entry's position lies now */
+function replacementsIn(
+  list: ListAtPosition,
+  playingFile: SongId | undefined,
+  recordings: SongRelations,
+): (QueueEntry[] | undefined)[] {
+  const ids = new Map<SongId, EntryId>();
+  return list.entries.map((entry, at): QueueEntry[] | undefined => {
+    const former = formerFileOf(entry.song, recordings);
+    if (!former) return undefined;
+
+    // The last second of a part may belong to the next file.
+    const songs = new Set([...filesInPlaceOf(former), ...(at === list.index && playingFile ? [playingFile] : [])]);
+    return [...songs].map((song, i) => {
+      const id = ids.getOrInsert(song, (entry.id + (i + 1) * ID_DISTANCE) % ENTRY_ID_MAX);
+      return { ...entry, id, song };
+    });
+  });
+}
+
+/** A file that holds several former ones takes the place of the current entry, or else of the first upcoming one. So
+ *  the rest of a book stays ahead, and no other song changes sides. A file that is still to play isn't added again.
+ *  @returns undefined if there is no former file */
 export function inCurrentCuts(list: ListAtPosition, recordings: SongRelations): ListAtPosition | undefined {
   if (!hasFormerFiles(list.entries, recordings)) return undefined;
 
-  const listed = new Set(list.entries.map(({ song }) => recordings.idOf(song)));
-  const entries = list.entries.flatMap((entry): QueueEntry | QueueEntry[] => {
-    const former = formerFileOf(entry.song, recordings);
-    if (!former) return entry;
-
-    const songs = filesInPlaceOf(former).filter((song) => !listed.has(song));
-    for (const song of songs) listed.add(song);
-    return songs.map((song, i) => ({ ...entry, id: (entry.id + (i + 1) * ID_DISTANCE) % ENTRY_ID_MAX, song }));
-  });
-
   const playing = list.entries[list.index];
   const former = formerFileOf(playing?.song, recordings);
-  if (!former)
-    return { entries, index: Math.max(0, entries.indexOf(playing as QueueEntry)), positionMs: list.positionMs };
+  const moment = former && sameMomentIn(former.current, former.cut, former.startMs + list.positionMs);
+  const replacements = replacementsIn(list, moment?.song, recordings);
 
-  const { song, positionMs } = sameMomentIn(former.current, former.cut, former.startMs + list.positionMs);
-  const index = entries.findIndex((entry) => recordings.idOf(entry.song) === song);
-  // The list may end with this part, whose last second belongs to the next file.
-  if (index < 0) return inCurrentCuts({ ...list, entries: withNext(list, song) }, recordings);
-  return { entries, index, positionMs };
-}
+  const ids = new Set(list.entries.map(({ id }) => id));
+  const replaced = (start: number, end: number | undefined, others: readonly QueueEntry[]): QueueEntry[] => {
+    const listed = new Set(others.map(({ song }) => recordings.idOf(song)));
+    return list.entries.slice(start, end).flatMap((entry, i) => {
+      const fresh = replacements[start + i]?.filter(({ id, song }) => !ids.has(id) && !listed.has(song));
+      for (const { id } of fresh ?? []) ids.add(id);
+      return fresh ?? entry;
+    });
+  };
 
-function withNext({ entries, index }: ListAtPosition, song: SongId): QueueEntry[] {
-  const entry = entries[index] as QueueEntry;
-  return entries.toSpliced(index + 1, 0, { ...entry, id: (entry.id + ID_DISTANCE / 4) % ENTRY_ID_MAX, song });
+  // A device that reports a former file means the entry that has replaced it, even if that one comes earlier.
+  const upcoming = replaced(list.index, undefined, former ? list.entries : list.entries.slice(list.index));
+  const played = replaced(0, list.index, list.entries);
+  const entries = [...played, ...upcoming];
+  if (!moment) return { entries, index: played.length, positionMs: list.positionMs };
+
+  const index = entries.findIndex(({ song }) => recordings.idOf(song) === moment.song);
+  return { entries, index: Math.max(0, index), positionMs: moment.positionMs };
 }
 
 /** A stored queue with the current files. A timer for the end of a former file ends with the current chapter.

@@ -178,6 +178,23 @@ t.test('a queue gets the current files, between its other songs', async (t) => {
   t.same(converted(HALVES, PARTS, ['Second'], 0, 0), ['Slack,Flood', 0, 50_000]);
 });
 
+t.test('a new cut leaves a song between two parts on its side, and the rest of the book ahead', async (t) => {
+  for (const [before, after, titles, index, positionMs, expected] of [
+    [PARTS, WHOLE, 'Ebb,Song,Slack,Flood', 1, 5_000, ['Song,The Weir', 0, 5_000]],
+    [PARTS, WHOLE, 'Ebb,Song,Slack,Flood', 2, 5_000, ['Song,The Weir', 1, 105_000]],
+    [PARTS, WHOLE, 'Ebb,Song,Slack,Flood', 0, 5_000, ['The Weir,Song', 0, 5_000]],
+    [PARTS, WHOLE, 'The Weir,Song,Slack', 1, 5_000, ['The Weir,Song,The Weir', 1, 5_000]],
+    [PARTS, WHOLE, 'The Weir,Slack,Song', 1, 5_000, ['The Weir,Song', 0, 105_000]],
+    [HALVES, PARTS, 'First,Song,Second', 1, 5_000, ['Ebb,Song,Slack,Flood', 1, 5_000]],
+    [PARTS, HALVES, 'Ebb,Slack,Song,Flood', 2, 5_000, ['First,Song,Second', 1, 5_000]],
+  ] as const) {
+    const { replaceWith, ownLibrary: library } = house(before);
+    replaceWith(after);
+    const saved = savedInCurrentCuts({ songs: titles.split(',').map(idOf), index, positionMs }, library.recordings);
+    t.same([saved.songs.map(titleOf).join(), saved.index, saved.positionMs], expected, `${titles} at ${index}`);
+  }
+});
+
 t.test('a backup restores the place in a house that never had the former files', async (t) => {
   for (const [seconds, expected] of [
     [70, 'The Weir 270'],

@@ -101,6 +101,21 @@ export function jumpedWithAdded<Entry extends Listed>(
   return withWaiting(removed({ entries, index: to }, leaving), waiting, areOneBook);
 }
 
+/** Moves to the file in which a book continues, which nobody has chosen. Added songs that this would pass wait for the
+ *  book's end, and those that have played don't come up again. */
+export function continuedAt<Entry extends Listed>(
+  { entries, index }: EntryList<Entry>,
+  to: number,
+  areOneBook: BookTest<Entry>,
+): EntryList<Entry> {
+  const between = entries.slice(Math.min(index, to) + 1, Math.max(index, to));
+  const added = between.filter((entry) => entry.isAdded && !areOneBook(entry, entries[to] as Entry));
+  if (added.length === 0) return { entries, index: to };
+
+  const rest = removed({ entries, index: to }, new Set(added.map(({ id }) => id)));
+  return to > index ? withWaiting(rest, added, areOneBook) : rest;
+}
+
 /** Entries that are already in the queue are skipped, so a request can safely be repeated.
  *  @param where.after takes precedence over `place`, as long as that entry is in the queue */
 export function inserted<Entry extends Listed>(

@@ -5,7 +5,7 @@ import type { Millis } from '../time.ts';
 import type { Anchor } from './follower.ts';
 import type { Place } from './progress.ts';
 import { areOneBook, isInCredits, type Recording, START_MS } from './resumable.ts';
-import { type Arrival, type Start, type StartContext, startOf } from './start.ts';
+import { type Arrival, listAt, type Start, type StartContext, startOf } from './start.ts';
 
 /** A position that was heard longer ago than this comes from a device that was away. */
 const LATE_MS: Millis = 10_000;
@@ -61,7 +61,7 @@ export interface Move<Entry extends Listed> {
   readonly lateByMs?: Millis | undefined;
 }
 
-export interface Moved extends Start {
+export interface Moved<Entry extends Listed> extends Start, EntryList<Entry> {
   /** The caller adds this to the person's progress, unless someone else has moved the queue. */
   readonly reached: Place | undefined;
 }
@@ -80,7 +80,7 @@ export function movePlayhead<Entry extends Listed>(
   before: Playhead,
   move: Move<Entry>,
   context: StartContext<Entry>,
-): Moved {
+): Moved<Entry> {
   const { progress, recordingOf } = context;
   const { list, cause, playing, lateByMs } = move;
   const recordingAt = (index: number): Recording | undefined => list.entries[index] && recordingOf(list.entries[index]);
@@ -105,6 +105,7 @@ export function movePlayhead<Entry extends Listed>(
   const asReported = { index: list.index, positionMs: move.positionMs ?? before.positionMs };
   const start: Start =
     !decided || (hasGoneOn && decided.index === list.index && !decided.positionMs) ? asReported : decided;
+  const started = { ...start, ...listAt(list, start, context) };
 
   // 3. Name the place that it has reached. Starting at the saved place reaches none, because nothing has been heard
   //    yet, and neither does a list that is only loaded.
@@ -116,11 +117,11 @@ export function movePlayhead<Entry extends Listed>(
   const isOtherPart =
     isStart && recording?.kind === 'part' && progress?.continuationOf(recording)?.recording.id !== recording.id;
   const isGiven = arrival === undefined && move.positionMs !== undefined;
-  if (!recording || !(isGiven || isNextPart || isOtherPart)) return { ...start, reached: undefined };
+  if (!recording || !(isGiven || isNextPart || isOtherPart)) return { ...started, reached: undefined };
 
   const isElsewhere = isOther || Math.abs(positionMs - before.positionMs) > START_MS;
   const isJump = isElsewhere && (arrival === undefined || arrival.kind === 'chosen' || (isNextPart && !isEnding));
-  return { ...start, reached: { recording, positionMs, isJump, lateByMs } };
+  return { ...started, reached: { recording, positionMs, isJump, lateByMs } };
 }
 
 /** Undefined if the position is given, or stays as it is. */

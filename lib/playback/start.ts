@@ -1,6 +1,6 @@
 // Decides where playback starts. Songs start at 0, and everything else where the person heard it last, unless they chose
 // a chapter or a position. Every way to start or resume something asks here.
-import type { EntryList, Listed } from '../music/queue-edits.ts';
+import { continuedAt, type EntryList, type Listed } from '../music/queue-edits.ts';
 import type { Millis } from '../time.ts';
 import type { Spot } from './jumps.ts';
 import type { Progress } from './progress.ts';
@@ -48,7 +48,8 @@ export function startOf<Entry extends Listed>(
   const inOwnFile = { index, positionMs: progress.resumeMsOf(recording) };
   if (arrival.kind === 'chosen') return inOwnFile;
 
-  const isPodcast = arrival.kind === 'list' && entries.every((one) => isEpisodeOf(recording, recordingOf(one)));
+  const isPodcast =
+    arrival.kind === 'list' && entries.every((one) => one.isAdded || isEpisodeOf(recording, recordingOf(one)));
   const place = isPodcast ? episodeToContinue(recording, progress) : progress.continuationOf(recording);
   if (place === undefined) return unmoved;
 
@@ -61,6 +62,13 @@ export function startOf<Entry extends Listed>(
   const rest = parts.slice(parts.findIndex(({ id }) => id === place.recording.id));
   return { ...inOwnFile, elsewhere: { positionMs: place.positionMs, parts: rest } };
 }
+
+/** The list once it has moved to a start. Every song that was added by hand still has one turn. */
+export const listAt = <Entry extends Listed>(
+  list: EntryList<Entry>,
+  { index }: Start,
+  { recordingOf }: StartContext<Entry>,
+): EntryList<Entry> => continuedAt(list, index, (a, b) => areOneBook(recordingOf(a), recordingOf(b)));
 
 const isEpisodeOf = ({ kind, book }: Recording, other: Recording | undefined): boolean =>
   kind === 'episode' && book !== undefined && other?.book === book;

@@ -156,3 +156,15 @@ export function updatedList<Entry extends Listed>(
     ? edits.jumpedWithAdded({ entries, index: list.index }, index, context.areOneBook)
     : { entries, index };
 }
+
+/** The updates that repeat what `continuedAt` has done to the added songs, wherever the queue's current entry is. */
+export function editsOfAdded(before: EntryList<Listed>, { entries, index }: EntryList<Listed>): Update[] {
+  const kept = new Set(entries);
+  const remove = before.entries.flatMap((entry) => (kept.has(entry) ? [] : entry.id));
+  if (remove.length > 0) return [{ remove }];
+
+  const passed = new Set(before.entries.slice(0, before.entries.indexOf(entries[index] as Listed)));
+  return entries.flatMap((entry, i) =>
+    i > index && passed.has(entry) ? { move: { entry: entry.id, after: (entries[i - 1] as Listed).id } } : [],
+  );
+}

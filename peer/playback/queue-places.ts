@@ -1,12 +1,12 @@
 // Connects queues to their owners' places in books and long recordings, by the rules in lib/playback.
 import type { SongId } from '../../lib/ids.ts';
 import { NO_DETAILS } from '../../lib/music/file-details.ts';
-import { type EntryList, jumpedWithAdded } from '../../lib/music/queue-edits.ts';
+import type { EntryList } from '../../lib/music/queue-edits.ts';
 import type { Playhead } from '../../lib/playback/playhead.ts';
 import type { Progress } from '../../lib/playback/progress.ts';
-import { areOneBook, bookOf, type Recording } from '../../lib/playback/resumable.ts';
+import { bookOf, type Recording } from '../../lib/playback/resumable.ts';
 import type { Track } from '../../lib/playback/shuffle-list.ts';
-import { type StartContext, startOf } from '../../lib/playback/start.ts';
+import { listAt, type StartContext, startOf } from '../../lib/playback/start.ts';
 import type { Millis } from '../../lib/time.ts';
 import { positionInChapter, positionInFile } from '../../storage/library/spoken/cue-chapters.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -119,20 +119,15 @@ export class QueuePlaces {
     const { profile, queue } = owned;
     if (place.playing || queue.sounding?.isMovedByOthers || queue.sounding?.lentTo?.length) return owned;
 
-    const { index, positionMs } = startOf(queue, { kind: 'resumes', positionMs: place.positionMs }, this.of(profile));
+    const context = this.of(profile);
+    const start = startOf(queue, { kind: 'resumes', positionMs: place.positionMs }, context);
+    const { index, positionMs } = start;
     const isThere = index === queue.index && positionMs === queue.positionMs;
     if (isThere) return owned;
 
-    const list = this.continuedAt(queue, index);
+    const list = listAt(queue, start, context);
     const songs = list.entries === queue.entries ? queue.songs : list.entries.map(({ song }) => song);
     return { ...owned, queue: { ...queue, ...list, songs, positionMs, playing: false } };
-  }
-
-  /** Moves a list to the file in which a book continues. Added songs that this would pass wait for the book's end. */
-  continuedAt(list: EntryList<QueueEntry>, index: number): EntryList<QueueEntry> {
-    const { entries } = list;
-    if (!entries.slice(list.index + 1, index).some(({ isAdded }) => isAdded)) return { entries, index };
-    return jumpedWithAdded(list, index, (a, b) => areOneBook(this.recordingOf(a.song), this.recordingOf(b.song)));
   }
 
   async changes(): Promise<readonly Change[]> {

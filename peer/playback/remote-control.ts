@@ -178,7 +178,7 @@ function updated(
   // The position at which other music starts says nothing about whether the previous one was heard.
   const isPositionHeard = update.positionMs !== undefined && (!isOtherSong || cause === 'report');
   const isReported = isPositionHeard || update.cause !== undefined;
-  const { reached, ...start } = movePlayhead(
+  const { reached, entries, ...start } = movePlayhead(
     {
       ...playhead,
       isHeard: playhead.isHeard || (isReported && !sounding?.isMovedByOthers),
@@ -194,7 +194,7 @@ function updated(
     places.of(who.profile),
   );
 
-  const { positionMs, ...started } = atStart(contents, start, playing);
+  const { positionMs, ...started } = atStart({ ...contents, entries }, start, playing);
   const song = started.entries[started.index]?.song;
   const devices = update.devices ?? (own ? devicesOf(own) : [device]);
 

@@ -324,3 +324,25 @@ t.test("a music app's queue saves a place only when its position has changed", a
   await save(1, 0);
   t.same([await placeIn('One'), await queueOn(PHONE)], ['Three 60', 'Three 60']);
 });
+
+t.test('an added song has one turn when a book continues in another file', async (t) => {
+  const { play, change, report, remote, pass } = listening(t);
+  const order = async (): Promise<string> => {
+    const { queue } = (await remote.queues())[0]!;
+    return queue.songs.map((song, i) => `${i === queue.index ? '>' : ''}${library.song(song)?.title}`).join();
+  };
+  const insert = { songs: [idOf('Song')], firstEntry: 50, place: 'next' } as const;
+
+  await play(PHONE, { songs: BOOK, firstEntry: 1, insert });
+  pass(MINUTE_MS);
+  await change(PHONE, { entry: 50, playing: true });
+  await change(PHONE, { ended: 50 });
+  t.equal(await order(), '>One,Two,Three', 'the book returns to an earlier file');
+
+  await change(PHONE, { playing: false });
+  pass(MINUTE_MS);
+  await report('Tuesday', 5 * MINUTE_MS);
+  await change(PHONE, { insert });
+  await play(PHONE, { songs: SHOW, keepAdded: true });
+  t.equal(await order(), 'Monday,>Tuesday,Song', 'a new list begins with a later episode');
+});

@@ -12,7 +12,7 @@ import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
 /** These have rare turns: a new cut of a playing or paused book, and computers that fail at awkward moments. */
-const RARE_SEEDS = [338, 1_039, 1_637, 1_963];
+const RARE_SEEDS = [338, 400, 1_039, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 
@@ -93,4 +93,44 @@ t.test('Play starts on the phone where it is pressed, unless that one is a remot
 
   t.same(heard.slice(0, 6), ['--', 'A-', '--', 'A-', '--', '-A']);
   t.same(heard.slice(6), ['-A', 'BA', 'B-'], "another person leaves Anna's devices alone, and stops her music here");
+});
+
+t.test('an offline book that resumes in a later part keeps the queued song, also at home', async (t) => {
+  resetLibrary();
+  const time = new Time();
+  const book = listOf('book');
+  const [single] = listOf('singles');
+
+  const orders = await inVirtualTime(time, chance(1, 'product'), async () => {
+    const house = new House({ seed: 1, time, loadPage, isVerbose: false });
+    const phone = house.browsers[0]!;
+    for (const computer of house.computers) house.start(computer);
+    house.open(phone);
+    await time.pass(15_000);
+
+    const { web } = phone;
+    const steps = [
+      () => web.playSongs(book),
+      () => web.addSongs([single], 'next', ''),
+      web.toggle,
+      () => phone.setOnline(false),
+      () => web.setFinished(book.slice(0, 1), true, book),
+      web.toggle,
+      () => phone.setOnline(true),
+    ];
+    const upcoming = [];
+    for (const step of steps) {
+      step();
+      await time.pass(20_000);
+      const { entries, index } = web.queue.value;
+      upcoming.push(entries.slice(index).map(({ song }: { song: { id: string } }) => song.id));
+    }
+
+    phone.close({ isCrash: true });
+    for (const computer of house.computers) house.crash(computer);
+    return upcoming;
+  });
+
+  const wanted = [...book.slice(1), single!].map(({ id }) => id);
+  t.same(orders.slice(-2), [wanted, wanted]);
 });

@@ -1,8 +1,9 @@
 // Records where the player goes: it notes the listener's places, and reports to the peers.
 import { computed, effect } from '@preact/signals';
-import { type EntryId, playedAddedAfter } from '../../../lib/music/queue-edits.ts';
+import { type EntryId, type EntryList, playedAddedAfter } from '../../../lib/music/queue-edits.ts';
 import { type Move, movePlayhead } from '../../../lib/playback/playhead.ts';
 import { START_MS } from '../../../lib/playback/resumable.ts';
+import { editsOfAdded } from '../../../lib/playback/update-list.ts';
 import { handover } from '../../api/machines.ts';
 import { isResumable, notePlaces, progressIn, queuePlaces, syncBookmarks, toRecording } from './bookmarks.ts';
 import { keepPlace } from './place.ts';
@@ -62,6 +63,13 @@ function dropPlayed(remove: readonly EntryId[]): void {
   if (queueSync.isDetached) queueMicrotask(() => void queueSync.update({ remove }));
 }
 
+/** A book that continues in another file has moved or dropped added songs. A peer that only hears where this page has
+ *  landed would pass them or play them again, so these edits follow the report of the move. */
+function reportAdded(before: EntryList<queues.Entry>, after: EntryList<queues.Entry>): void {
+  const updates = editsOfAdded(before, after);
+  queueMicrotask(() => updates.forEach((update) => void queueSync.update(update)));
+}
+
 /** Every move in the queue goes through this. The core decides where it starts, and which places the page notes. The
  *  peers decide again when it is reported, because they may know of a later place.
  *  @returns the position to start at, in seconds */
@@ -81,7 +89,8 @@ export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOpt
     isHeard: isOwn && playsHere.peek(),
   };
   const context = { progress, recordingOf: (entry: queues.Entry) => toRecording(entry.song) };
-  const { index, reached, elsewhere, ...start } = movePlayhead(before, { list, cause, positionMs, playing }, context);
+  const start = movePlayhead(before, { list, cause, positionMs, playing }, context);
+  const { entries, index, reached, elsewhere } = start;
 
   const isCertain = positionMs !== undefined || queueSync.isDetached;
   if (reached && isCertain && !elsewhere) progress?.add(reached);
@@ -91,7 +100,8 @@ export function moveInQueue(cause: Move<queues.Entry>['cause'], options: MoveOpt
   const isGuess = queueSync.isDetached && positionMs === undefined && (cause === 'none' || cause === 'list');
   guessedSeconds = isGuess ? start.positionMs / 1000 : undefined;
 
-  if (list !== queue.peek() || index !== list.index) queue.value = { ...list, index };
+  if (list !== queue.peek() || index !== list.index) queue.value = { ...list, entries, index };
+  if (entries !== list.entries) reportAdded(list, start);
   if (played.length > 0) dropPlayed(played);
   return start.positionMs / 1000;
 }

@@ -27,18 +27,21 @@ interface AddOptions {
 }
 
 /** The person's queue that is playing, or else their latest one on an online device. On a device that was named, it is
- *  the queue of whoever is listening there. @throws PeerError NOT_FOUND */
+ *  the party there, or the queue of whoever is listening there. @throws PeerError NOT_FOUND */
 async function findQueue(
   client: Client,
   { on, profile, place }: AddOptions,
 ): Promise<{ readonly queue: QueueJson; readonly device: NamedDevice }> {
   const name = await currentName(client, profile);
   const devices = on === undefined ? await fetchOnlineDevices(client) : [await findOnlineDevice(client, on)];
+  // A party takes requests even while it is paused or has run out of songs.
+  const party = on === undefined ? null : (await client.api('GET /api/party')).queue;
 
   const candidates = (await client.api('GET /api/queues')).flatMap((queue) => {
     const device = devices.find(({ id }) => queue.devices.includes(id));
     const isCallers = comparable(queue.person) === comparable(name);
-    const mayAdd = on === undefined ? isCallers : !startsOwnQueue('add', { isCallers, playing: queue.playing });
+    const playing = queue.playing || (queue.person === party?.person && queue.id === party.id);
+    const mayAdd = on === undefined ? isCallers : !startsOwnQueue('add', { isCallers, playing });
     // An alarm's queue is emptied when it stops.
     return device && mayAdd && queue.length > 0 && !queue.id.startsWith(ALARM_QUEUE_PREFIX) ? { queue, device } : [];
   });

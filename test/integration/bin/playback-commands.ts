@@ -1,6 +1,8 @@
 // Commands that play on a device and control it.
 import t from 'tap';
+import type { PartyJson } from '../../../lib/api/party.ts';
 import type { QueuePageJson } from '../../../lib/api/playback.ts';
+import { withVersionOfSongs } from '../../../lib/playback/source-version.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended, quickly } from '../../fixtures/command.ts';
@@ -69,6 +71,47 @@ t.test('--next, --queue and --last add to the queue that is playing', async (t) 
   await run('play', 'gamma', '--next', '--on', 'kitchen', '--profile', 'Ben');
   t.same(await titles(), ['Alpha', 'Gamma', 'Delta', 'Beta', 'Gamma', 'Epsilon', 'Alpha']);
   t.has(await queueOf(house), { length: 7, index: 0, playing: true });
+});
+
+t.test("a playlist's queue names the version that a page compares with its own songs", async (t) => {
+  const house = await commandHouse(t);
+  const { id } = JSON.parse(await house.run('playlist', 'create', 'Trip', '--profile', 'Anna', '--json'));
+  const hrefs = new Set<string>();
+  for (const title of ['alpha', 'beta']) {
+    await house.run('playlist', 'add', 'Trip', title, '--profile', 'Anna');
+    await house.run('play', '--playlist', 'trip', ...ON);
+    const { source, entries = [] } = await queueOf(house);
+    const songs = entries.flatMap(({ song }) => song ?? []);
+    t.equal(source.href, withVersionOfSongs({ href: `/playlists/${id}` }, songs).href);
+    hrefs.add(source.href);
+  }
+  t.equal(hrefs.size, 2);
+});
+
+t.test("--next on a party's device requests the song, also while the party is paused", async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt, peer } = house;
+  const party = async (): Promise<PartyJson> => (await fetch(`${peer.httpUrl}/api/party`)).json() as Promise<PartyJson>;
+  const requests = async (): Promise<string[]> =>
+    (await party()).songs.flatMap(({ song, by, isFiller }) => (isFiller ? [] : `${by}: ${song?.title}`)).sort();
+  const post = async (path: string, body: object): Promise<void> => {
+    const headers = { 'content-type': 'application/json' };
+    t.ok((await fetch(`${peer.httpUrl}/api/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })).ok);
+  };
+
+  await run('play', 'alpha', ...ON);
+  await post('party', { profile: 'Anna', songs: [(await queueOf(house)).song?.id], devices: [KITCHEN] });
+  t.equal(await run('play', 'beta', '--next', ...ON), 'Added Nora Feld - Beta to the queue on Kitchen\n');
+  await run('play', 'gamma', '--last', '--on', 'kitchen', '--profile', 'Ben');
+  t.same(await requests(), ['Anna: Beta', 'Ben: Gamma']);
+  t.match(await attempt('play', 'alpha', '--next', ...ON), { stderr: /already playing/ });
+
+  const { queue } = await party();
+  await post(`queues/${queue?.person}/${queue?.id}`, { playing: false });
+  await run('play', 'delta', '--next', ...ON);
+  t.same(await requests(), ['Anna: Beta', 'Anna: Delta', 'Ben: Gamma']);
+  t.match(await party(), { isPaused: true, playing: { title: 'Alpha' } });
+  t.equal((await queueOf(house)).length, 1, "Anna's own queue is as it was");
 });
 
 t.test('--liked plays Liked Songs, and --shuffle alone the whole library', async (t) => {

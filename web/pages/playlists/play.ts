@@ -2,10 +2,10 @@
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { withVersion } from '../../../lib/playback/source-version.ts';
 import { api, isNotDownloaded } from '../../api/client.ts';
 import { isHidden } from '../../state/library/marks.ts';
 import { filteredSource } from '../../state/player/filtered-source.ts';
-import { withVersion } from '../../state/player/list-version.ts';
 import { playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';

@@ -7,6 +7,7 @@ import { firstIndex, songsToQueue } from '../../../lib/playback/next.ts';
 import { NOT_HEARD_NOW } from '../../../lib/playback/playhead.ts';
 import { areOneBook } from '../../../lib/playback/resumable.ts';
 import { shuffledSongs } from '../../../lib/playback/shuffle-list.ts';
+import { hasVersion, withVersionOfSongs } from '../../../lib/playback/source-version.ts';
 import { isConnected } from '../../api/connection.ts';
 import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
@@ -18,7 +19,7 @@ import './sound-settings.ts';
 import { withAllowed } from './explicit.ts';
 import { hidden, isAmong, isHidden, isLeftOutOfShuffle } from './hidden-songs.ts';
 import { isAudiobook, isResumable, savePlaces, toRecording } from './bookmarks.ts';
-import { hasVersion, isFrom, withVersion } from './list-version.ts';
+import { isFrom } from './list-version.ts';
 import { noteHeard, reportPosition, moveInQueue, queueSync } from './moves.ts';
 import {
   begin,
@@ -176,7 +177,7 @@ export function playOrPause(source: queues.Source, play: () => unknown): unknown
 /** Plays a list from one of its songs on. */
 export function playSongs(all: readonly SongJson[], asked: Start = {}): void {
   if (all.length === 0) return;
-  const source = asked.source && withVersion(asked.source, all.map(({ id }) => id).join());
+  const source = asked.source && withVersionOfSongs(asked.source, all);
   const isUnchanged = source && hasVersion(source) && isFrom(queue.peek(), source);
   if (isUnchanged && !isPlaying.peek() && asked.at === undefined && asked.isShuffled === false) return toggle();
 

@@ -162,10 +162,14 @@ const page = {
 const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the name' });
 const withLetters = { ...flag, description: 'Whether to add `letters`. Only a list in alphabetical order has them.' };
 
-const TracksQuerySchema = input(
-  {},
-  { library: libraryId, ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } },
-);
+const tracksPage = { library: libraryId, ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } };
+const TracksQuerySchema = input({}, tracksPage);
+
+const wholeWorks = {
+  ...flag,
+  description: "Whether a work's movements follow its first one. A page may then be longer or shorter than `limit`.",
+};
+const GenreTracksQuerySchema = input({}, { ...tracksPage, wholeWorks });
 
 export const ArtistParamsSchema = input({ id: artistId });
 
@@ -308,7 +312,7 @@ export const libraryRoutes = {
     audience: 'listener',
     scope: 'chosen',
     params: GenreParamsSchema,
-    query: TracksQuerySchema,
+    query: GenreTracksQuerySchema,
     response: TracksSchema,
   },
   'GET /api/decades': {

@@ -181,7 +181,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     found(await scope.library.genre(params.id, booksPageOf(query)), 'genre'),
 
   'GET /api/genres/:id/songs': async ({ params, query, scope }) =>
-    found(await scope.library.tracksOfGenre(params.id, booksPageOf(query)), 'genre'),
+    found(await scope.library.tracksOfGenre(params.id, booksPageOf(query), query), 'genre'),
 
   'GET /api/decades': async ({ core, scope }) => {
     const all = { words: '', order: 'year', seed: 0, offset: 0, limit: Infinity } as const;

@@ -11,12 +11,21 @@ import {
   selectAlbums,
   shuffleOf,
   songsOfGenre,
+  wholeWorksOfGenre,
 } from '../../../peer/library/selections.ts';
 import type { Album, Artist } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { artistIdOf, genreIdOf } from '../../../storage/library/names.ts';
-import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
+import {
+  albumFiles,
+  audioNamed,
+  deleteSong,
+  file,
+  type FileOptions,
+  libraryWith,
+  putFiles,
+} from '../../fixtures/parts/library.ts';
 
 const JAZZ = genreIdOf('Jazz');
 const FOLK = genreIdOf('Folk');
@@ -125,4 +134,20 @@ t.test('the index of words finds exactly the names that have a word starting wit
     { numRuns: 500 },
   );
   t.ok(hits > 0);
+});
+
+t.test("a genre's pages have whole works in order, and each song once", async (t) => {
+  const library = libraryWith([
+    ...albumFiles([...'12345'], { album: 'Suite', works: ['Suite'], genre: ['Jazz'] }),
+    ...albumFiles([...'abcd'], { album: 'Songs', genre: ['Jazz'] }),
+    file('x', { album: 'Suite', works: ['Suite'], genre: ['Folk'], track: 6 }),
+  ]);
+  const titles = (offset: number, limit: number): string =>
+    wholeWorksOfGenre(library, JAZZ, { offset, limit })
+      .map(({ title }) => title)
+      .join('');
+
+  t.match(titles(0, 9), /^[a-d]*12345[a-d]*$/);
+  const pages = Array.from({ length: 9 }, (_, offset) => titles(offset, 1));
+  t.same(pages.filter(Boolean).sort(), ['12345', ...'abcd']);
 });

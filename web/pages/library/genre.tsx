@@ -45,7 +45,10 @@ interface Scope {
 function play({ id, songs }: GenreJson, source: Source, scope: Scope): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
   const from = (first: number) =>
-    api('GET /api/genres/:id/songs', { params: { id }, query: { ...scope, limit: SONGS, offset: first } });
+    api('GET /api/genres/:id/songs', {
+      params: { id },
+      query: { ...scope, limit: SONGS, offset: first, wholeWorks: true },
+    });
   // The answer may come from the downloads, which have fewer songs.
   const coming = from(offset).then((tracks) => (tracks.songs.length === 0 && offset > 0 ? from(0) : tracks));
   return playWhenLoaded(coming.then((tracks) => inRandomOrder(tracks.songs, source)));

@@ -9,6 +9,7 @@ import { letterOf, type LetterOffset, letterOffsets, LETTERS, NAMELESS } from '.
 import { NOT_IN_NAMES, sortText } from '../../../../lib/music/names.ts';
 import { releaseDayIn } from '../../../../lib/music/release-day.ts';
 import { discOf, positionOf } from '../../../../lib/music/song-position.ts';
+import { piecesOf } from '../../../../lib/playback/shuffle-list.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
 /** A stable sort that computes each item's keys once. */
@@ -36,8 +37,15 @@ export const inAlbumOrder = (songs: readonly SongJson[]): SongJson[] =>
   sortedBy(songs, (song) => [discOf(song), positionOf(song), song.title]);
 
 /** A random-looking order that is repeated for the same seed, so that the pages of a list fit together. */
-export const shuffled = <T extends { readonly id: string }>(items: readonly T[], seed: number): T[] =>
+const shuffled = <T extends { readonly id: string }>(items: readonly T[], seed: number): T[] =>
   sortedBy(items, ({ id }) => [mix(Number.parseInt(id.slice(-8), 16) ^ mix(seed))]);
+
+/** The same for songs, with the movements of each work together and in order. */
+export function shuffledWorks(songs: readonly SongJson[]): SongJson[] {
+  const byAlbum = sortedBy(inAlbumOrder(songs), ({ albumId }) => [albumId ?? '']);
+  const pieces = piecesOf(byAlbum, (song) => song).map((piece) => ({ id: (piece[0] as SongJson).id, piece }));
+  return shuffled(pieces, 0).flatMap(({ piece }) => piece);
+}
 
 /** Play counts aren't stored, so sorting by plays leaves the albums in the order of their names.
  *  @param albums sorted by name */

@@ -13,7 +13,7 @@ import { storedFolder } from './folders.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
-import { albumLetters, byYear, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
+import { albumLetters, byYear, lettersOf, shuffledWorks, sortedAlbums, sortedSongs } from './orders.ts';
 import { itemsInView, playlistOf, playlistsOf, withChanges } from './playlists.ts';
 import { foundSongs, named, songMatcher } from './search.ts';
 
@@ -130,7 +130,7 @@ const handlers: Handlers = {
   },
   'GET /api/genres/:id/songs': async (call) => {
     const found = await genreOf(call);
-    return found && tracksPage(shuffled(found.songs, 0), call.query);
+    return found && tracksPage(shuffledWorks(found.songs), call.query);
   },
 
   'GET /api/decades': ({ library }) => ({

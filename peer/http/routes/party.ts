@@ -1,10 +1,12 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { PeerError } from '../../../lib/errors.ts';
 import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import type { Millis } from '../../../lib/time.ts';
-import type { Profile } from '../../user-data/base/profile.ts';
+import type { NamedProfile, Profile } from '../../user-data/base/profile.ts';
 import { playbackAccessOf } from '../auth/playback-access.ts';
+import { type Caller, isOwner } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
@@ -15,6 +17,14 @@ const SEARCH_PAGE = 50;
 const SEARCHED_MAX = 1_000;
 /** A search waits this long for the progress of each running scan. */
 const SCANS_MS: Millis = 250;
+
+/** An open house has no logins, so its guests are only known by the name that they send. @throws PeerError FORBIDDEN */
+async function checkHost(call: Caller & { readonly who: NamedProfile | undefined }): Promise<void> {
+  const { core, who } = call;
+  if (!core.open || who === undefined || (await isOwner(call))) return;
+  if (await core.people(({ party }) => party.guest(who.profile)))
+    throw new PeerError('FORBIDDEN', "a party's guests can only request songs and vote");
+}
 
 export const partyHandlers: Handlers<typeof partyRoutes> = {
   'GET /api/party': async ({ core, access, request }) => {
@@ -91,7 +101,13 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
 
   'POST /api/party/guests': ({ body: { name, ...change }, core }) => written(core.party.changeGuest(name, change)),
 
-  'POST /api/party/remove': ({ body, core }) => written(core.party.takeOut(body.songs)),
+  'POST /api/party/remove': async (call) => {
+    await checkHost(call);
+    return written(call.core.party.takeOut(call.body.songs));
+  },
 
-  'POST /api/party/end': ({ core }) => written(core.party.end()),
+  'POST /api/party/end': async (call) => {
+    await checkHost(call);
+    return written(call.core.party.end());
+  },
 };

@@ -5,6 +5,7 @@ import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/clients/browser.ts';
+import { settledPeer } from '../../fixtures/peer.ts';
 import { asMachine, privateHouse, joined } from '../../fixtures/private-house.ts';
 import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -88,4 +89,34 @@ t.test('a guest', async (t) => {
     t.equal((await ida.ask('/api/party')).status, 403, 'another party has other guests');
     t.equal((await enter(peer.httpUrl, 'Mia', (await nora('')).json.link)).status, 200, 'a name is free again');
   });
+});
+
+t.test("a guest in an open house has no host's controls", async (t) => {
+  const where = await home(t);
+  for (const [i, title] of ['One', 'Two', 'Three', 'Four'].entries())
+    await writeFile(join(where.music, `${i}.wav`), wav({ seconds: 3, frequency: 300 + i, tags: tags(title) }));
+  const peer = await settledPeer(t, where, { roles: ['users'] });
+  const { value: known } = await until(
+    'songs are known',
+    () => songsOf(peer),
+    ({ length }) => length === 4,
+  );
+  const songs = known.map(({ id }) => id);
+  const browser = new Browser(peer.httpUrl);
+  const ask = (path: string, body?: object) => browser.ask(`/api/party${path}`, body);
+  const refusal = { status: 403, json: { error: { message: /guest/ } } };
+  await ask('', { profile: 'Nora', songs, devices: [KITCHEN] });
+  await ask('/enter', { name: 'Mia', key: '' });
+
+  t.match(await ask('/remove', { profile: 'mia', songs }), refusal);
+  t.match(await ask('/end', { profile: 'Mia' }), refusal);
+  t.equal((await ask('/guests', { name: 'Mia', songsMax: 50 })).status, 403);
+  await asMachine(peer, '/api/party/guests', { name: 'Mia', isOut: true });
+  t.match(await ask('/end', { profile: 'Mia' }), refusal, 'nor after being removed');
+  t.equal((await ask('')).json.songs.length, 3);
+
+  const withLogin = await asMachine(peer, '/api/party/remove', { profile: 'Mia', songs: [songs[1]] });
+  t.equal(withLogin.status, 200, "the computer's login may use any name");
+  t.equal((await ask('/remove', { profile: 'Nora', songs: [songs[2]] })).status, 200);
+  t.equal((await ask('/end', { profile: 'Nora' })).status, 200);
 });

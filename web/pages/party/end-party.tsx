@@ -18,7 +18,7 @@ const mayEnd = computed(() => {
   return !startedBy?.isOnline || isSameName(startedBy.name, profile.value);
 });
 
-const askToEnd = (): void =>
-  askToConfirm({ title: words.endAsk, text: words.endMore, action: words.end, act: () => api('POST /api/party/end') });
+const end = (): Promise<unknown> => api('POST /api/party/end', { body: { profile: profile.peek() } });
+const askToEnd = (): void => askToConfirm({ title: words.endAsk, text: words.endMore, action: words.end, act: end });
 
 export const EndParty = () => (mayEnd.value ? <Button onClick={askToEnd}>{words.end}</Button> : null);

@@ -72,7 +72,7 @@ export async function addToParty(songs: readonly SongJson[]): Promise<void> {
 }
 
 export const removeFromParty = (songs: readonly string[]): Promise<unknown> =>
-  api('POST /api/party/remove', { body: { songs } });
+  api('POST /api/party/remove', { body: { profile: profile.peek(), songs } });
 
 /** Turns an edit of the party's queue into requests and removals. */
 export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {

@@ -1,5 +1,6 @@
 // Continues double-taps.ts with the first run, House, invitations, and the remaining pages of the library.
-// Recovering a database is tapped twice in recover-database.ts, which has a damaged one.
+// Recovering a database is tapped twice in recover-database.ts, which has a damaged one. So is splitting in
+// app-parts/versions.ts, and removing looked-up covers and lyrics in app-parts/lookup.ts.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -15,7 +16,7 @@ import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
-import { button, doubleTaps } from './app-parts/tap-twice.ts';
+import { button, doubleTaps, secondClick } from './app-parts/tap-twice.ts';
 
 /** Enough for the mix New to you. */
 const SONGS = 12;
@@ -119,13 +120,13 @@ appTest('double taps on people and invitations', async (t, watch) => {
   });
 });
 
-appTest('double taps in playlists, folders, versions and Last.fm', async (t, watch) => {
+appTest('double taps in playlists, song menus, folders, versions and Last.fm', async (t, watch) => {
   const albums = [WINDOW, { ...SALT, name: WINDOW.name, artist: WINDOW.artist }];
   const peer = await machineWith(t, albums, { internet: TEST_INTERNET });
   const kettle = (await songsOf(peer)).find(({ title }) => title === 'Kettle')!;
   const { json } = await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Sunday', songs: [kettle.id] });
   const page = await watch.visit(`${peer.httpUrl}/playlists/${json.id}`, { name: 'Anna', loginLink: peer.loginLink() });
-  const { step, tapTwice } = doubleTaps(t, watch, page);
+  const { posts, step, tapTwice } = doubleTaps(t, watch, page);
   const main = page.locator('main');
   const dialog = page.getByRole('dialog');
 
@@ -140,6 +141,40 @@ appTest('double taps in playlists, folders, versions and Last.fm', async (t, wat
   await step("a playlist's rows", async () => {
     await openSongMenu();
     await tapTwice(item(page, 'Remove from this playlist'), /\/remove$/);
+  });
+
+  await asMachine(peer, '/api/stars', { profile: 'Anna', songs: [kettle.id], starred: true });
+  await asMachine(peer, '/api/plays', { profile: 'Anna', song: kettle.id, listenedMs: 120_000 });
+  const artist = `/artists/${kettle.artists![0]!.id}`;
+  for (const path of [artist, '/liked', '/search?q=kettle', '/history', '/charts']) {
+    await step(`the song menu on ${path}`, async () => {
+      await page.goto(peer.httpUrl + path);
+      await openSongMenu();
+      await item(page, 'Add to playlist').click();
+      await dialog.getByRole('textbox').fill(`From ${path.split(/\W/)[1]}`);
+      await tapTwice(button(dialog, /^Create/), /playlists$/);
+
+      await openSongMenu();
+      await tapTwice(item(page, 'Hide song'), /hidden$/);
+      await tapTwice(button(page.locator('.toast', { hasText: /hidden/i }), /^Undo/), /hidden$/);
+    });
+  }
+
+  await step('Remove from Liked Songs', async () => {
+    await page.goto(`${peer.httpUrl}/liked`);
+    await openSongMenu();
+    await tapTwice(item(page, labels.songMenu.loveNoMore), /stars$/);
+    await button(page.locator('.toast'), /^Undo/).click();
+  });
+
+  await step("a menu item's second tap misses the dialog that it opened", async () => {
+    await openSongMenu();
+    await item(page, 'Add to playlist').click();
+    await button(dialog, /^From liked/).hover();
+    posts.length = 0;
+    await secondClick(page);
+    await watch.settled(page);
+    t.notMatch(posts.join(), 'playlists', 'no playlist is chosen');
   });
 
   await step('a folder as a new playlist', async () => {

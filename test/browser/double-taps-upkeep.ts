@@ -2,7 +2,6 @@
 // a held button comes back, and holds no other.
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Locator } from 'playwright-core';
 import { APP_MIXES } from '../../lib/music/mix-keys.ts';
 import { wav } from '../fixtures/audio.ts';
 import { computer } from '../fixtures/computer.ts';
@@ -14,22 +13,12 @@ import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, SALT, WINDOW } from './app-parts/house.ts';
-import { button, doubleTaps, secondClick } from './app-parts/tap-twice.ts';
+import { button, doubleTaps, secondClick, tapsTaken } from './app-parts/tap-twice.ts';
 import { heardTo, hold, PHONE, UNREACHABLE } from './app-parts/visitor.ts';
 
 /** Enough for the mix New to you. */
 const SONGS = 12;
 const [, NEW_TO_YOU] = APP_MIXES.keys();
-
-/** Taps twice on a button that sends no POST, and returns the number of taps that reached it. */
-const tapsTaken = (control: Locator): Promise<number> =>
-  control.evaluate((element: any) => {
-    let taps = 0;
-    element.addEventListener('click', () => taps++);
-    element.click();
-    element.click();
-    return taps;
-  });
 
 appTest('double taps while restoring', async (t, watch) => {
   const { disk } = await lostHouse(t, { songs: 2, isPrivate: false });

@@ -8,7 +8,7 @@ import { hasSongs } from '../fixtures/houses/lost-house.ts';
 import { startProgram } from '../fixtures/released.ts';
 import { GROUP } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
-import { button, doubleTaps } from './app-parts/tap-twice.ts';
+import { button, doubleTaps, tapsTaken } from './app-parts/tap-twice.ts';
 
 appTest('the owner of a lone private house recovers its database without a terminal', async (t, watch) => {
   const attic = await withMusic(t, 'attic', { '1.flac': song(1) });
@@ -36,7 +36,8 @@ appTest('the owner of a lone private house recovers its database without a termi
   await page.goto(`${http}/house`);
   await page.getByRole('button', { name: 'Recover database' }).first().click();
   await dialog.getByText('Passwords and recent privacy changes may be lost').waitFor();
-  await dialog.getByRole('button', { name: 'Recover database' }).click();
+  // The page may repeat its request while the peer restarts.
+  t.equal(await tapsTaken(button(dialog, 'Recover database')), 1, 'a double tap starts one recovery');
   await dialog.getByRole('radio', { name: 'Anna' }).check();
   await dialog.locator('[type=password]').fill('a brand new password');
   await doubleTaps(t, watch, page).tapTwice(button(dialog, 'Finish restoring'), /database\/recover$/);

@@ -38,6 +38,8 @@ function noteTap(event: Event, control: Element | null): void {
 
   continuing = undefined;
   latest = control && !control.matches(TOGGLES) ? { event, control, open: 0, wasHeld: false } : undefined;
+  // A menu closes at once, so a second tap would reach the page below it, or the dialog that it opened.
+  if (control?.role === 'menuitem') holdTap(Promise.resolve());
 }
 
 /** Holds the control that is being tapped, if any, until `answer` has settled. An action calls this itself if it

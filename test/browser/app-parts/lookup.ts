@@ -14,6 +14,7 @@ import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, COVER, knowsSongs, MARKUP, SALT } from './house.ts';
 import { labels } from './labels.ts';
+import { doubleTaps } from './tap-twice.ts';
 import { hold, PHONE, UNREACHABLE } from './visitor.ts';
 
 const { lookup, player, songMenu } = labels;
@@ -81,8 +82,9 @@ appTest('an owner turns lookups on, reads lyrics, removes wrong results and turn
   t.notOk(overflows, 'Now playing is still one screen');
   t.strictSame(await faultsOf(phone), []);
 
+  const { tapTwice } = doubleTaps(t, watch, phone);
   await button(phone, lookup.lyrics.wrong).tap();
-  await button(phone, lookup.remove).tap();
+  await tapTwice(button(phone, lookup.remove), /lyrics\/reject$/);
   await phone.getByText(player.noLyrics).waitFor();
   await button(phone, player.lyrics).tap();
   await button(phone, player.next).tap();
@@ -99,7 +101,7 @@ appTest('an owner turns lookups on, reads lyrics, removes wrong results and turn
   await phone.getByText(lookup.cover.credit).waitFor();
   await phone.locator('.sleeve img').first().waitFor();
   await button(phone, lookup.cover.wrong).tap();
-  await button(phone, lookup.remove).tap();
+  await tapTwice(button(phone, lookup.remove), /cover\/reject$/);
   await phone.locator('.sleeve img').first().waitFor({ state: 'detached' });
 
   await phone.goto(`${peer.httpUrl}/house#lookup`);

@@ -13,6 +13,16 @@ export async function secondClick(page: Page): Promise<void> {
   await page.mouse.up({ clickCount: 2 });
 }
 
+/** Taps twice on a button whose requests can't be counted, and returns the number of taps that reached it. */
+export const tapsTaken = (control: Locator): Promise<number> =>
+  control.evaluate((element: any) => {
+    let taps = 0;
+    element.addEventListener('click', () => taps++);
+    element.click();
+    element.click();
+    return taps;
+  });
+
 interface DoubleTaps {
   /** The paths of the page's POST requests since the latest double tap. */
   readonly posts: string[];

@@ -5,6 +5,7 @@ import { BOOKS } from '../../fixtures/music/named-parts.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
+import { button, doubleTaps } from './tap-twice.ts';
 import { PHONE } from './visitor.ts';
 
 appTest('albums are merged and split by hand, and an album offers its other versions', async (t, watch) => {
@@ -22,7 +23,7 @@ appTest('albums are merged and split by hand, and an album offers its other vers
   await page.locator('.by', { hasText: '6 songs' }).waitFor();
   await openSheet();
   await page.getByRole('textbox', { name: 'Name of the version' }).fill('Mono');
-  await press('Split');
+  await doubleTaps(t, watch, page).tapTwice(button(page, 'Split'), /split$/);
   await page.locator('main').getByText('Mono').waitFor();
 
   await page.locator('.song [aria-haspopup]').first().click();
@@ -55,7 +56,7 @@ appTest('the parts of a book in one folder are told apart, merged and split', as
   await openSheet(2);
   await part(1).getByRole('button', { name: 'Split' }).waitFor();
   await page.getByRole('textbox', { name: 'Name of the version' }).fill('Second');
-  await part(2).getByRole('button', { name: 'Split' }).click();
+  await doubleTaps(t, watch, page).tapTwice(button(part(2), 'Split'), /split$/);
   await page.locator('.by', { hasText: '3 songs' }).waitFor();
 });
 
@@ -88,6 +89,7 @@ appTest(
       name: 'Anna',
       device: PHONE,
     });
+    const { tapTwice } = doubleTaps(t, watch, page);
     const openSheet = async () => {
       await page.getByRole('button', { name: 'More options for Trees', exact: true }).first().click();
       await page.getByRole('menuitem', { name: 'Split or merge' }).click();
@@ -97,14 +99,13 @@ appTest(
     await page.getByText('Choose songs').click();
     for (const name of ['Cedar', 'Dogwood']) await page.getByRole('checkbox', { name }).check();
     await page.getByRole('textbox', { name: 'Name of the version' }).fill('Second');
-    await page.getByRole('button', { name: 'Split off selected songs' }).click();
+    await tapTwice(button(page, 'Split off selected songs'), /split$/);
     await page.locator('.by', { hasText: '2 songs' }).waitFor();
 
     const rest = (await api.get('albums')).albums.find(({ version }: any) => !version);
     await page.goto(`${peer.httpUrl}/albums/${rest.id}`);
     await openSheet();
-    await page.waitForTimeout(1000);
-    await page.getByRole('button', { name: 'Undo split or merge' }).click();
+    await tapTwice(button(page, 'Undo split or merge'), /undo$/);
     await page.locator('.by', { hasText: '4 songs' }).waitFor();
   },
 );

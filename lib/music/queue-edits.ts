@@ -32,12 +32,19 @@ export const ENTRY_ID_MAX = 2 ** 52;
 /** The first id for some new entries. The others count up from it, so their original order survives a shuffle. */
 export const newEntryId = (): EntryId => Math.floor(Math.random() * ENTRY_ID_MAX);
 
+const ID_GAP_MIN = 2 ** 30;
+
 /** A random distance between two ranges of ids. It is longer than any list, and far too short to use up the ids. */
-const idGap = (): number => Math.floor((1 + Math.random()) * 2 ** 30);
+const idGap = (): number => Math.floor((1 + Math.random()) * ID_GAP_MIN);
 
 /** The first id for songs that extend a list, so that they stay last when shuffle is turned off. */
 export const entryIdAfter = (entries: readonly Listed[]): EntryId =>
   entries.reduce((last, { id, isAdded }) => (isAdded ? last : Math.max(last, id)), 0) + idGap();
+
+/** Whether an id comes from `entryIdAfter`, in a list whose lowest id is `first`. Ids from `newEntryId` are almost
+ *  always much further apart. */
+export const extendsList = (id: EntryId, first: EntryId): boolean =>
+  id - first >= ID_GAP_MIN && id - first < 1000 * ID_GAP_MIN;
 
 export function shuffle<T>(list: readonly T[], random: () => number = Math.random): T[] {
   const mixed = [...list];

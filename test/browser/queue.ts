@@ -38,6 +38,13 @@ appTest('Play last waits for the list, and Play plays what the page shows', asyn
   await go(page, '/playing');
   await page.locator('.queue-next').getByText('Damson').waitFor();
   t.same(await page.locator('.queue-next .song-title').allTextContents(), ['Birch', 'Cedar', 'Damson']);
+  t.match(await page.locator('.queue').textContent(), /Next from Dawn.*Birch.*After that.*Cedar/);
+  t.match(await page.locator('main').textContent(), 'From Dawn, song 1 of 2');
+  for (const title of ['Birch', 'Cedar']) {
+    await page.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
+    await shows(page, title);
+  }
+  t.notMatch(await page.locator('main').textContent(), /from Dawn/i, 'the second album is not named after the first');
 
   await go(page, '/liked');
   await press('Play');

@@ -72,6 +72,7 @@ appTest('works can be found and played, and plays have their times', async (t, w
   await page.locator('.work-heading button').last().click();
   await page.getByRole('menuitem', { name: 'Play', exact: true }).click();
   await shows(page, `${CONCERTO}: ${MOVEMENTS[0]}`);
+  t.same(await textsOf('.player .title-work'), [`${CONCERTO}: `], 'the player gives the work a line of its own');
 
   await page.locator('.album .by a').first().click();
   t.same(await textsOf('section:has(> .years) h2'), ['Albums', 'Live albums']);

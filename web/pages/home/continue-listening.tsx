@@ -3,6 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { splitTitle } from '../../../lib/music/movements.ts';
 import { isAbandoned } from '../../state/player/abandoned.ts';
 import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
@@ -14,6 +15,7 @@ import { hasName, profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
+import { SongTitle } from '../../components/song-names.tsx';
 import { showError } from '../../components/toast.tsx';
 import { artistOf, headingClass, titleOf } from '../../components/names.ts';
 import { current, isPlaying, position, queue } from '../../state/player/now.ts';
@@ -34,7 +36,7 @@ import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
 import './continue-listening.css';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
-import { isFromSource, type Source } from '../../state/player/queue.ts';
+import { isFromSource, playedLast, type Source } from '../../state/player/queue.ts';
 import { nameOfSource } from './recent-sources.tsx';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
@@ -61,12 +63,19 @@ interface Stopped extends Context {
 const resumeLabel = (song: SongJson, seconds: number): string =>
   song.isStation ? common.play : words.goOn(clock(seconds));
 
+/** A movement of the current song's work leaves the work out, which would fill the line. */
+function titleAfter(song: SongJson, next: SongJson): string {
+  const [work, movement] = splitTitle(next);
+  return work !== '' && work === splitTitle(song)[0] ? movement : titleOf(next);
+}
+
 function stoppedHere(): Stopped | undefined {
   const song = current.value;
   if (song === undefined) return undefined;
 
   const { entries, index } = queue.value;
-  const source = isFromSource(entries[index], queue.value.source) ? queue.value.source : undefined;
+  const isListed = isFromSource(entries[index], queue.value.source) && !playedLast(queue.value).has(entries[index]);
+  const source = isListed ? queue.value.source : undefined;
   const then = entries.slice(index + 1, index + 1 + FOLLOWING).map((entry) => entry.song);
   const restart = (): void => {
     seek(0);
@@ -190,7 +199,7 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
           <a href={href}>{name}</a>
         </h1>
         <p class="soft cut" dir="auto">
-          {!song.isStation && !(isBook && titleOf(song) === name) && `${titleOf(song)} · `}
+          {!song.isStation && !(isBook && titleOf(song) === name) && [<SongTitle key="title" song={song} />, ' · ']}
           {artistOf(song)}
         </p>
         {isBook && song.albumId && <TimeLeft albumId={song.albumId} />}
@@ -203,7 +212,7 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
         <ol class="go-on-next wide">
           {stopped.then.map((next, i) => (
             <li key={next.id} class="cut" dir="auto">
-              <span class="soft">{i === 0 ? words.then : words.afterThat}</span> {titleOf(next)}
+              <span class="soft">{i === 0 ? words.then : words.afterThat}</span> {titleAfter(song, next)}
             </li>
           ))}
         </ol>

@@ -1,6 +1,7 @@
 // The link to a running party on Home. Phones have no sidebar, so this is how they find it.
 import { Cover } from '../../components/cover.tsx';
-import { artistOf, titleOf } from '../../components/names.ts';
+import { artistOf } from '../../components/names.ts';
+import { SongTitle } from '../../components/song-names.tsx';
 import './join-banner.css';
 import { party } from '../../state/player/party.ts';
 import { party as words } from '../../locales/texts.ts';
@@ -16,7 +17,7 @@ export function JoinBanner() {
         <h2>{isPaused ? words.paused : words.isOn}</h2>
         {playing && (
           <p class="soft cut" dir="auto">
-            {titleOf(playing)} · {artistOf(playing)}
+            <SongTitle song={playing} /> · {artistOf(playing)}
           </p>
         )}
       </div>

@@ -3,7 +3,8 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { canSync } from '../../state/player/devices.ts';
-import { artistOf, titleOf } from '../../components/names.ts';
+import { artistOf } from '../../components/names.ts';
+import { SongTitle } from '../../components/song-names.tsx';
 import { listenAlong } from '../../state/player/play-there.ts';
 import { queueSync } from '../../state/player/moves.ts';
 import { act } from './act.ts';
@@ -38,7 +39,9 @@ export function NowPlaying({ song }: { readonly song: SongJson }) {
         <p class="party-state" role="status">
           {state}
         </p>
-        <h2 dir="auto">{titleOf(song)}</h2>
+        <h2 dir="auto">
+          <SongTitle song={song} />
+        </h2>
         <p class="soft cut" dir="auto">
           {artistOf(song)}
         </p>

@@ -35,7 +35,7 @@ import { SpeedButton } from '../../widgets/player/speed-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { followSwipe } from '../../components/swipe.ts';
-import { isAutoplayed, placeInSource } from '../../state/player/queue.ts';
+import { isAutoplayed, placeInSource, playedLast } from '../../state/player/queue.ts';
 import { Chapters, useChapters } from './chapters.tsx';
 import { SongLyrics } from './song-lyrics.tsx';
 import { matches } from '../../components/media-query.ts';
@@ -155,7 +155,7 @@ function Deck({ view, lyricsLabel, onView }: DeckProps): VNode {
 function Origin(): ComponentChildren {
   const { source, index, entries } = queue.value;
   const link = source.name && <a href={source.href || undefined}>{source.name}</a>;
-  if (entries[index]?.isAdded) return queueTexts.fromQueue;
+  if (entries[index]?.isAdded || playedLast(queue.value).has(entries[index])) return queueTexts.fromQueue;
   if (isAutoplayed(entries[index], source)) return link ? [queueTexts.similarTo, ' ', link] : queueTexts.autoplayed;
   if (source.href.startsWith('/search?')) return [queueTexts.fromSource, ' ', link];
   const { at, of } = placeInSource(queue.value);

@@ -1,7 +1,7 @@
 // The part of the queue that this page shows: the songs around the current one. The whole queue is on the peers.
 import type { QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { countAdded, type EntryList, type Listed } from '../../../lib/music/queue-edits.ts';
+import { type EntryList, extendsList, type Listed } from '../../../lib/music/queue-edits.ts';
 import { recordingOfSong } from '../../../lib/playback/known-progress.ts';
 import { nextIndex, type Repeat } from '../../../lib/playback/next.ts';
 import { areOneBook, bookOf } from '../../../lib/playback/resumable.ts';
@@ -103,17 +103,26 @@ export const isAutoplayed = (entry: Choice | undefined, source: QueueSourceJson)
 export const isFromSource = (entry: Choice | undefined, source: QueueSourceJson): boolean =>
   !entry?.isAdded && !isAutoplayed(entry, source);
 
+/** The entries that Play last has put after the album or playlist that the queue is named after. */
+export function playedLast({ entries, source }: Queue): ReadonlySet<Entry | undefined> {
+  const listed = entries.filter((entry) => isFromSource(entry, source));
+  const first = listed.reduce((lowest, { id }) => Math.min(lowest, id), Infinity);
+  return new Set(listed.filter(({ id }) => extendsList(id, first)));
+}
+
 /** The upcoming songs that autoplay has chosen. */
 export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
   entries.slice(index + 1).filter((entry) => isAutoplayed(entry, source));
 
 /** The current song's number in its album or playlist, and their length. Songs added by hand don't count, and neither
- *  do those that autoplay has lined up. */
+ *  do those that autoplay or Play last has lined up. */
 export function placeInSource(queue: Queue): { at: number; of: number } {
   const { entries, index, before, after, added } = queue;
   const earlier = before - (added?.before ?? 0);
+  const last = playedLast(queue);
+  const count = (some: readonly Entry[]): number => some.filter((entry) => !entry.isAdded && !last.has(entry)).length;
   return {
-    at: earlier + index + 1 - countAdded(entries.slice(0, index)),
-    of: earlier + entries.length - countAdded(entries) + after - (added?.after ?? 0) - autoplayed(queue).length,
+    at: earlier + count(entries.slice(0, index)) + 1,
+    of: earlier + count(entries) + after - (added?.after ?? 0) - autoplayed(queue).length,
   };
 }

@@ -17,6 +17,7 @@ import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
 import { titleOf } from '../../components/names.ts';
+import { SongTitle } from '../../components/song-names.tsx';
 import { hasMusic } from '../../state/player/any-music.ts';
 import { chapterName } from '../../state/player/chapters.ts';
 import './player-bar.css';
@@ -52,7 +53,7 @@ const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: b
     </a>
     <div class="cut">
       <strong class="cut" dir="auto">
-        <AlbumLink song={song} text={titleOf(song)} />
+        <AlbumLink song={song} text={<SongTitle song={song} />} />
       </strong>
       <span class="soft small cut" dir="auto">
         {chapterName.value ?? <ArtistLinks song={song} />}

@@ -17,7 +17,7 @@ import { AutoplaySwitch } from './autoplay-switch.tsx';
 import { clearQueue, moveEntry, removeWithUndo } from '../../state/player/edit-queue.ts';
 import { queue, repeat } from '../../state/player/now.ts';
 import { jump } from '../../state/player/player.ts';
-import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
+import { autoplayed, currentOf, type Entry, playedLast } from '../../state/player/queue.ts';
 import { upcomingEntries } from '../../state/player/upcoming.ts';
 import './queue-list.css';
 import { holdTap } from '../../components/taps.ts';
@@ -72,11 +72,14 @@ function UpNext(): VNode {
 
   const [firstAutoplayed] = autoplayed(queue.value);
   const added = nextInQueue({ entries: later, index: -1 }).length;
-  const nextFrom =
-    source.name === '' || upcoming.length === 0 ? queueTexts.comesNext : queueTexts.nextFrom(source.name);
+  const last = playedLast(queue.value);
+  const firstLast = upcoming.findIndex((entry) => last.has(entry));
+  const isNamed = source.name !== '' && upcoming.length > 0 && firstLast !== added;
+  const nextFrom = isNamed ? queueTexts.nextFrom(source.name) : queueTexts.comesNext;
   const headingAt = (i: number): string | undefined => {
     if (firstAutoplayed && upcoming[i] === firstAutoplayed) return queueTexts.autoplayed;
-    return i === added ? nextFrom : undefined;
+    if (i === added) return nextFrom;
+    return i === firstLast ? queueTexts.afterThat : undefined;
   };
 
   const list: List<Entry> = {

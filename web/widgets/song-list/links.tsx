@@ -1,5 +1,5 @@
 // A song's artists and album as links to their pages.
-import { Fragment, type VNode } from 'preact';
+import { Fragment, type ComponentChild, type VNode } from 'preact';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { artistOf } from '../../components/names.ts';
 
@@ -24,7 +24,7 @@ export function ArtistLinks({ song }: LinkProps): VNode {
   );
 }
 
-export const AlbumLink = ({ song, text = song.album }: LinkProps & { readonly text?: string }): VNode =>
+export const AlbumLink = ({ song, text = song.album }: LinkProps & { readonly text?: ComponentChild }): VNode =>
   song.albumId && text ? (
     <a class="name-link" href={`/albums/${song.albumId}`} draggable={false}>
       {text}

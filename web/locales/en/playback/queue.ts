@@ -25,5 +25,6 @@ export const queueTexts = {
   repeated: 'Songs on repeat',
   nextInQueue: 'Next in queue',
   nextFrom: (source: string): string => `Next from ${source}`,
+  afterThat: 'After that',
   fromQueue: 'From your queue',
 };

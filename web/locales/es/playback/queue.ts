@@ -24,5 +24,6 @@ export const queueTexts: Texts['queueTexts'] = {
   repeated: 'Canciones en bucle',
   nextInQueue: 'Siguiente en la cola',
   nextFrom: (source) => `Siguiente de ${source}`,
+  afterThat: 'Después',
   fromQueue: 'De tu cola',
 };

@@ -1,6 +1,6 @@
 // Lists the movements of a classical work under its heading. The web app uses this too, so it must run in Safari 16.
 import { plainName } from './names.ts';
-import { workInTitle, type WorkTrack, worksOf } from './works.ts';
+import { type WorkTrack, worksOf } from './works.ts';
 
 export interface Recording<T> {
   /** Empty for tracks that belong to no work. */
@@ -48,16 +48,4 @@ export function movementTitle({ title, movements }: WorkTrack, { work, tracks }:
     after(title, WEAK_BREAK, namesWork) ||
     title
   );
-}
-
-const BEFORE_NUMBERED_MOVEMENT = /^(.+?(?::| [-–—]) )[IVX]+\. /;
-
-/**
- * Divides a title into its work, with the sign that follows it, and its movement, for lists that have no headings.
- * The work is empty for other titles. A dash alone is no sign of a movement, because pop songs have works too.
- */
-export function splitTitle({ title, works = [], movements }: WorkTrack): [work: string, movement: string] {
-  const tagged = [...works, workInTitle({ title, movements })].find((work) => work && title.startsWith(`${work}: `));
-  const work = tagged ? `${tagged}: ` : (BEFORE_NUMBERED_MOVEMENT.exec(title)?.[1] ?? '');
-  return [work, title.slice(work.length)];
 }

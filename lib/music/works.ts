@@ -7,7 +7,7 @@ export interface WorkTrack {
 }
 
 /** Files with a PART tag often have the work as their title, to which the scanner adds the movement. */
-export function workInTitle({ title, movements }: WorkTrack): string {
+function workInTitle({ title, movements }: WorkTrack): string {
   const ending = `: ${movements?.[0]?.name}`;
   return title.endsWith(ending) ? title.slice(0, -ending.length) : '';
 }
@@ -21,4 +21,16 @@ export function worksOf(tracks: readonly WorkTrack[]): string[] {
     if (movements.length > 0) return shared ?? works[0] ?? workInTitle(track);
     return shared === undefined || titles.has(shared) ? '' : shared;
   });
+}
+
+const BEFORE_NUMBERED_MOVEMENT = /^(.+?(?::| [-–—]) )[IVX]+\. /;
+
+/**
+ * Divides a title into its work, with the sign that follows it, and its movement, for lists that have no headings.
+ * The work is empty for other titles. A dash alone is no sign of a movement, because pop songs have works too.
+ */
+export function splitTitle({ title, works = [], movements }: WorkTrack): [work: string, movement: string] {
+  const tagged = [...works, workInTitle({ title, movements })].find((work) => work && title.startsWith(`${work}: `));
+  const work = tagged ? `${tagged}: ` : (BEFORE_NUMBERED_MOVEMENT.exec(title)?.[1] ?? '');
+  return [work, title.slice(work.length)];
 }

@@ -1,7 +1,7 @@
 // A song's title above its artist, for dialogs and other places that are not song lists.
 import type { VNode } from 'preact';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { splitTitle } from '../../lib/music/movements.ts';
+import { splitTitle } from '../../lib/music/works.ts';
 import { artistOf, titleOf } from './names.ts';
 import './song-names.css';
 

@@ -1,7 +1,7 @@
 // Works as headings in an album.
 import t from 'tap';
-import { movementTitle, splitTitle } from '../../../lib/music/movements.ts';
-import { worksOf } from '../../../lib/music/works.ts';
+import { movementTitle } from '../../../lib/music/movements.ts';
+import { splitTitle, worksOf } from '../../../lib/music/works.ts';
 
 const track = (title: string, ...works: string[]) => ({ title, works });
 

@@ -3,7 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { splitTitle } from '../../../lib/music/movements.ts';
+import { splitTitle } from '../../../lib/music/works.ts';
 import { isAbandoned } from '../../state/player/abandoned.ts';
 import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { splitTitle } from '../../../lib/music/movements.ts';
+import { splitTitle } from '../../../lib/music/works.ts';
 import { DevicesButton } from '../../widgets/devices/devices-button.tsx';
 import { EqualiserButton } from '../../widgets/player/equaliser-button.tsx';
 import { shownName } from '../../api/computer-names.ts';

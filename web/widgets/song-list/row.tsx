@@ -1,7 +1,7 @@
 // A row of a song list.
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { splitTitle } from '../../../lib/music/movements.ts';
+import { splitTitle } from '../../../lib/music/works.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';

@@ -99,7 +99,7 @@ t.test('an offline book that resumes in a later part keeps the queued song, also
   resetLibrary();
   const time = new Time();
   const book = listOf('book');
-  const [single] = listOf('singles');
+  const [single, another] = listOf('singles');
 
   const orders = await inVirtualTime(time, chance(1, 'product'), async () => {
     const house = new House({ seed: 1, time, loadPage, isVerbose: false });
@@ -117,6 +117,14 @@ t.test('an offline book that resumes in a later part keeps the queued song, also
       () => web.setFinished(book.slice(0, 1), true, book),
       web.toggle,
       () => phone.setOnline(true),
+      () => web.playSongs(book, { at: 0, seconds: 60 }),
+      () => web.jump(web.queue.value.entries.at(-1).id),
+      () => web.playSongs(book, { at: 0, seconds: 60 }),
+      () => web.addSongs([another], 'next', ''),
+      () => phone.setOnline(false),
+      web.next,
+      web.next,
+      () => phone.setOnline(true),
     ];
     const upcoming = [];
     for (const step of steps) {
@@ -132,5 +140,8 @@ t.test('an offline book that resumes in a later part keeps the queued song, also
   });
 
   const wanted = [...book.slice(1), single!].map(({ id }) => id);
-  t.same(orders.slice(-2), [wanted, wanted]);
+  t.same(orders.slice(5, 7), [wanted, wanted]);
+
+  const parts = book.map(({ id }) => id);
+  t.same(orders.slice(-2), [parts, parts], "a song that has played doesn't return with an earlier part");
 });

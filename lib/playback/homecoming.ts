@@ -1,7 +1,7 @@
 // Decides what the web app's player sends to the peers when it reconnects after playing offline ("comes home"). These
 // functions are pure.
 import type { QueueJson, QueueSourceJson } from '../api/playback.ts';
-import { type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
+import { type EntryId, type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
 import type { Input } from '../api/request.ts';
 
 interface Queue extends EntryList<Listed & { readonly song: { readonly id: string } }> {
@@ -35,23 +35,31 @@ export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], d
  * A few updates that recreate a queue in exactly this order, and the index of its current song in the result.
  * A peer would shuffle a list again, so the queue starts with one song and the others are inserted. It stays paused
  * meanwhile, to keep autoplay from extending it.
+ *
+ * The queue that is replaced may hold added songs that this one lacks. Those still wait, behind this one's.
+ * @param known the added entries that this queue has or once had, which the snapshot alone decides about
  */
-export function snapshotOf(queue: Queue): { readonly updates: readonly Update[]; readonly index: number } {
+export function snapshotOf(
+  queue: Queue,
+  known: Iterable<EntryId>,
+): { readonly updates: readonly Update[]; readonly index: number } {
   const from = firstKept(queue.index, queue.entries.length);
   // An added song that has played is left out. It would become part of the list, and play again on Repeat.
   const played = queue.entries.slice(from, queue.index).filter(({ isAdded }) => !isAdded);
   const entries = [...played, ...queue.entries.slice(queue.index, from + KEPT_ENTRIES_MAX)];
   const index = played.length;
   const [first] = entries;
-  if (first === undefined) return { updates: [{ songs: [], playing: false }], index };
+  const remove = [...known].filter((id) => id !== first?.id).slice(-KEPT_ENTRIES_MAX);
+  const replace = { keepAdded: true, remove, playing: false };
+  if (first === undefined) return { updates: [{ songs: [], ...replace }], index };
 
   const { name, href, isShuffled, isLibrary, radio } = queue.source;
   const source = { name, href, isLibrary, ...(radio && { radio: radio.from }) };
 
-  const insert = (start: number, end: number, isAdded: boolean): Update[] => {
+  const insert = (start: number, end: number, isAdded: boolean, place: 'next' | 'queue' = 'next'): Update[] => {
     const some = entries.slice(start, end);
     const ids = { songs: some.map(({ song }) => song.id), entries: some.map(({ id }) => id) };
-    return some.length === 0 ? [] : [{ insert: { ...ids, place: 'next', isAdded } }];
+    return some.length === 0 ? [] : [{ insert: { ...ids, place, isAdded } }];
   };
 
   // A song only counts as picked if it is added on its own.
@@ -62,12 +70,12 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
   };
 
   // Each insert goes right after the first song, so the three ranges are sent last to first: the rest of the list, the
-  // songs that were added by hand, and the earlier songs.
+  // songs that were added by hand, and the earlier songs. The rest of the list also goes behind the kept songs.
   const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
   const firstAdded = entries[index]?.isAdded ? Math.max(1, index) : index + 1;
   const updates = [
-    { songs: [first.song.id], firstEntry: first.id, source, shuffle: isShuffled, playing: false },
-    ...insert(afterAdded, entries.length, false),
+    { songs: [first.song.id], firstEntry: first.id, source, shuffle: isShuffled, ...replace },
+    ...insert(afterAdded, entries.length, false, 'queue'),
     ...insertAdded(firstAdded, afterAdded),
     ...insert(1, firstAdded, false),
   ];

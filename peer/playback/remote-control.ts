@@ -169,6 +169,7 @@ function updated(
   const hasRunOut =
     isOtherSong &&
     update.remove !== undefined &&
+    update.songs === undefined &&
     before.entries.slice(before.index).every((entry) => update.remove?.includes(entry.id) || !canPlay(entry));
   const playing = update.playing ?? (place.playing && !hasRunOut);
   const { sounding } = before;

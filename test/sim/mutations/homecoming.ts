@@ -13,7 +13,7 @@ export const HOMECOMING_FAULTS: readonly Mutation[] = [
   {
     name: 'queue-reshuffled-at-home',
     why: 'The upcoming songs change when a phone comes home.',
-    patches: [{ file, find: "place: 'next'", replace: "place: 'end'" }],
+    patches: [{ file, find: 'place, isAdded', replace: "place: 'end', isAdded" }],
     trace: {
       file: 'playback/homecoming',
       claim: 'a snapshot keeps the order that the listener saw',

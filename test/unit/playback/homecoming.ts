@@ -1,5 +1,6 @@
 import t from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import { type Contents, editedContents } from '../../../peer/playback/edit-queue.ts';
 import { NO_SOURCE } from '../../../peer/user-data/queues/queue.ts';
 import { freeQueueId, KEPT_ENTRIES_MAX, snapshotOf } from '../../../lib/playback/homecoming.ts';
@@ -17,9 +18,12 @@ const queueOf = (ids: readonly number[], index: number): Queue => ({
 const apply = (contents: Contents, update: object): Contents =>
   editedContents(contents, update as QueueUpdate, { now: 0, first: undefined });
 
-function atHome(queue: Queue): Contents {
-  const { updates, index } = snapshotOf(queue);
-  return [...updates, { index }].reduce<Contents>(apply, { entries: [], index: 0, source: NO_SOURCE });
+const EMPTY: Contents = { entries: [], index: 0, source: NO_SOURCE };
+
+function atHome(queue: Queue, replaced = EMPTY, spent: readonly number[] = []): Contents {
+  const added = queue.entries.flatMap(({ id, isAdded }) => (isAdded ? id : []));
+  const { updates, index } = snapshotOf(queue, [...spent, ...added]);
+  return [...updates, { index }].reduce<Contents>(apply, replaced);
 }
 
 t.test('a snapshot keeps the order that the listener saw', async (t) => {
@@ -32,6 +36,24 @@ t.test('a snapshot keeps the order that the listener saw', async (t) => {
   t.same([index, source.name, source.isShuffled], [2, 'Mix', true]);
   const unshuffled = apply(atHome(queue), { shuffle: false }).entries.map(({ id }) => id);
   t.same(unshuffled, [1, 2, 3, ADDED, 4, 5, 6]);
+});
+
+t.test('a snapshot keeps the waiting songs that the page never had, but none that it played or removed', async (t) => {
+  const old = ADDED;
+  const played = ADDED + 1;
+  const removed = ADDED + 2;
+  const shared = ADDED + 3;
+  const unknown = ADDED + 4;
+  const { entries } = queueOf([old, 1, played, unknown, removed, shared, 2, 3], 1);
+  const home = { ...EMPTY, entries: entries.map((entry) => ({ ...entry, song: entry.song.id as SongId })), index: 1 };
+  const after = (ids: readonly number[], index: number): number[] => {
+    const list = atHome(queueOf(ids, index), home, [played, removed]);
+    return list.entries.slice(list.index).map(({ id }) => id);
+  };
+
+  t.same(after([1, played, 2, shared, 3], 2), [2, shared, unknown, 3]);
+  t.same(after([7, shared, 8], 0), [7, shared, unknown, 8], 'in another list');
+  t.same(after([shared, 8], 0), [shared, unknown, 8], 'when it starts with a song that was waiting there');
 });
 
 t.test('the snapshot of a very long queue is bounded, and stays at its song', async (t) => {

@@ -346,3 +346,10 @@ t.test('an added song has one turn when a book continues in another file', async
   await play(PHONE, { songs: SHOW, keepAdded: true });
   t.equal(await order(), 'Monday,>Tuesday,Song', 'a new list begins with a later episode');
 });
+
+t.test("a new list that also removes entries resumes, and isn't taken for a queue that has run out", async (t) => {
+  const { play, report, queueOn } = listening(t);
+  await report('Tuesday', 5 * MINUTE_MS);
+  await play(PHONE, { songs: SHOW, keepAdded: true, remove: [50] });
+  t.equal(await queueOn(PHONE), 'Tuesday 300');
+});

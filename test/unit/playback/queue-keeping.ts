@@ -97,7 +97,7 @@ t.test('the next round has no added or hidden song, also after coming home', asy
   t.same(repeated, entries.slice(0, 1));
 
   const source = { name: '', href: '', isShuffled: false, isLibrary: false, radio: null };
-  t.has(snapshotOf({ ...list, source }), { index: 1, updates: [{ songs: ['a'] }, { insert: { songs: ['H'] } }] });
+  t.has(snapshotOf({ ...list, source }, []), { index: 1, updates: [{ songs: ['a'] }, { insert: { songs: ['H'] } }] });
 });
 
 t.test('turning shuffle on and off returns to a dragged order, without disturbing the song', async (t) => {

@@ -11,8 +11,9 @@ import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
-/** These have rare turns: a new cut of a playing or paused book, and computers that fail at awkward moments. */
-const RARE_SEEDS = [338, 400, 1_039, 1_637, 1_963];
+/** These have rare turns: a new cut of a playing or paused book, computers that fail at awkward moments, and a page
+ *  that comes home to queued songs which its own list lacks. */
+const RARE_SEEDS = [338, 400, 660, 752, 1_039, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 
@@ -144,4 +145,45 @@ t.test('an offline book that resumes in a later part keeps the queued song, also
 
   const parts = book.map(({ id }) => id);
   t.same(orders.slice(-2), [parts, parts], "a song that has played doesn't return with an earlier part");
+});
+
+t.test('a page that comes home keeps what others queued, but not what it played or removed', async (t) => {
+  resetLibrary();
+  const time = new Time();
+  const [played, removed, theirs] = listOf('singles');
+  const album = listOf('Anna');
+
+  const upcoming = await inVirtualTime(time, chance(1, 'product'), async () => {
+    const house = new House({ seed: 1, time, loadPage, isVerbose: false });
+    for (const computer of house.computers) house.start(computer);
+    for (const browser of house.browsers) house.open(browser);
+    await time.pass(15_000);
+
+    const phone = house.browsers[0]!;
+    const laptop = house.browsers[1]!;
+    const steps = [
+      () => laptop.web.setProfile('Anna'),
+      () => phone.web.playSongs(album),
+      () => phone.web.addSongs([played, removed], 'next', ''),
+      () => phone.setOnline(false),
+      () => laptop.web.addSongs([theirs], 'queue', ''),
+      () => phone.web.next(),
+      () => phone.web.playSongs(album),
+      () => phone.close({ isCrash: false }),
+      () => house.open(phone),
+      () => phone.web.removeEntries([phone.web.queue.value.entries[phone.web.queue.value.index + 1].id]),
+      () => phone.setOnline(true),
+    ];
+    for (const step of steps) {
+      step();
+      await time.pass(5_000);
+    }
+
+    const { entries, index } = phone.web.queue.value;
+    for (const browser of house.browsers) browser.close({ isCrash: true });
+    for (const computer of house.computers) house.crash(computer);
+    return entries.slice(index, index + 3).map(({ song }: { song: { id: string } }) => song.id);
+  });
+
+  t.same(upcoming, [album[0]!.id, theirs!.id, album[1]!.id]);
 });

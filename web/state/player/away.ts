@@ -23,7 +23,7 @@ import { applyLocally, runLocalQueue } from './local-queue.ts';
 import { runLocalSleepTimer } from './local-sleep.ts';
 import { isAtGuessedPlace, queueSync, reportPosition, saveInBrowser } from './moves.ts';
 import * as now from './now.ts';
-import { keptPlace, unsent } from './place.ts';
+import { keptPlace, knownAdded, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
 import { isPlace, type Update } from './queue-updates.ts';
 import { activeDevices, isMine, isSame, type Owner, ownQueue, playsHere, queues, shown } from './shared-queue.ts';
@@ -127,7 +127,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
   const list = withoutLocalAutoplay(withWholeList(queue.peek()));
   const isSameList = list.entries.some(({ id }) => id === home?.entry) || missed?.some(({ songs }) => songs);
   const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;
-  const snapshot = replay ? undefined : snapshotOf(list);
+  const snapshot = replay ? undefined : snapshotOf(list, knownAdded);
   const owner: Owner = replay ? shown.peek() : { ...ownQueue.peek(), id: freeQueueId(all.filter(isMine), device) };
 
   queueSync.attach(owner);
@@ -183,6 +183,7 @@ export function restorePlace(): void {
   if (kept.unsent === 'list' || (queueSync.isDetached && kept.owner.id !== device)) missed = undefined;
 
   unsent.value = kept.unsent;
+  for (const id of kept.spent ?? []) knownAdded.add(id);
   queue.value = kept.queue;
   restoreSpeed(current.peek());
   repeat.value = kept.repeat ?? 'off';

@@ -6,7 +6,7 @@ import { START_MS } from '../../../lib/playback/resumable.ts';
 import { editsOfAdded } from '../../../lib/playback/update-list.ts';
 import { handover } from '../../api/machines.ts';
 import { isResumable, notePlaces, progressIn, queuePlaces, syncBookmarks, toRecording } from './bookmarks.ts';
-import { keepPlace } from './place.ts';
+import { keepPlace, knownAdded, noteAdded } from './place.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import type { ReportOptions } from './position-reports.ts';
@@ -39,11 +39,17 @@ export const queueSync = new QueueSync({
   pauseAfterSleep,
   follow: (remote) =>
     quietly(() => {
-      if (remote) return applyQueue(remote);
-      queue.value = queues.EMPTY;
-      engine.stop();
+      if (remote) applyQueue(remote);
+      else {
+        queue.value = queues.EMPTY;
+        engine.stop();
+      }
+      knownAdded.clear();
+      noteAdded(queue.peek());
     }),
 });
+
+queue.subscribe(noteAdded);
 
 engine.wanted = () => queueSync.target(queues.currentOf(queue.peek())?.id);
 

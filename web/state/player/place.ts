@@ -1,6 +1,7 @@
 // Remembers what this browser was playing, so that it is there at once after a reload, at the exact second.
 import { signal } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import { needsLogin, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
@@ -13,9 +14,19 @@ const KEPT_SONGS = 20;
 /** What has changed in the queue without the peers knowing: only the position in it, or its songs too. */
 export const unsent = signal<'list' | 'place' | undefined>(undefined);
 
+/** The added entries that this page's queue has had since it last matched a peer's. One that it lacks by now has played
+ *  or was removed here. Any other that a peer has is still waiting. */
+export const knownAdded = new Set<EntryId>();
+
+export function noteAdded({ entries }: Queue): void {
+  for (const { id, isAdded } of entries) if (isAdded) knownAdded.add(id);
+}
+
 /** Releases before 0.5 didn't store the optional fields. */
 export interface KeptPlace extends Partial<Pick<QueueJson, 'repeat' | 'sleep'>> {
   readonly unsent?: typeof unsent.value;
+  /** The added entries that have had their turn or were removed. */
+  readonly spent?: readonly EntryId[];
   readonly owner: Owner;
   readonly queue: Queue;
   readonly seconds: number;
@@ -32,12 +43,16 @@ export function keepPlace({ queue, ...place }: KeptPlace): void {
   const kept = entries.slice(index, index + KEPT_SONGS);
   const rest = entries.length - index - kept.length;
   const short = { ...queue, entries: kept, index: 0, before: before + index, after: after + rest };
+  // The upcoming entries may not all come back after a reload, and the peers must then keep them.
+  const upcoming = new Set(entries.slice(index).map(({ id }) => id));
+  const spent = [...knownAdded].filter((id) => !upcoming.has(id));
   const networkTag = session.peek()?.networkTags?.[0];
-  store(STORED, JSON.stringify({ ...place, queue: short, unsent: unsent.peek(), user: userHere(), networkTag }));
+  store(STORED, JSON.stringify({ ...place, queue: short, spent, unsent: unsent.peek(), user: userHere(), networkTag }));
 }
 
 export function forgetPlace(): void {
   unsent.value = undefined;
+  knownAdded.clear();
   store(STORED, 'null');
 }
 

@@ -13,6 +13,7 @@ import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
+import { knownAdded } from './place.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import './engine-events.ts';
 import './sound-settings.ts';
@@ -250,7 +251,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
 
   const how = { devices: activeDevices.value, isJump: true, isChosen, isPicked };
   if (shufflesHere) {
-    const snapshot = snapshotOf(queue.peek());
+    const snapshot = snapshotOf(queue.peek(), knownAdded);
     for (const update of snapshot.updates) void queueSync.update(update);
     reportPosition(how, { index: snapshot.index, repeat: repeat.peek() });
     return firstEntry;

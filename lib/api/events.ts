@@ -45,7 +45,8 @@ export const eventRoutes = {
   'GET /api/events': {
     summary:
       'Subscribe to changes (Server-Sent Events). Each event names the kind of data that changed. ' +
-      'A `userData` event may list `changes`, each with a `kind` and, where known, a `profile` or `playlist`.',
+      'A `userData` event may list `changes`, each with a `kind` and, where known, a `profile` or `playlist`. ' +
+      'The field `session` repeats the response of /api/session, as it was when the stream had opened.',
     audience: 'listener',
     scope: 'none',
     type: 'text/event-stream',

@@ -15,8 +15,11 @@ export const activity = signal<HouseJson>([]);
 
 const isWanted = computed(() => isVisible.value && hasAccess.value);
 
+let askedAt = -Infinity;
+
 const refresh = oneAtATime(async () => {
   if (!isWanted.peek()) return;
+  askedAt = performance.now();
   const now = await api('GET /api/house').catch((): HouseJson => []);
   // An unchanged answer must not redraw the page.
   if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
@@ -25,7 +28,8 @@ const refresh = oneAtATime(async () => {
 isWanted.subscribe(refresh);
 
 effect(() => {
-  for (const topic of ['playing', 'members', 'privacy', 'profiles'] as const) void changes[topic].value;
+  const counts = (['playing', 'members', 'privacy', 'profiles'] as const).map((topic) => changes[topic].value);
+  if (!counts.some(Boolean)) return undefined;
   const timer = setTimeout(refresh, AFTER_CHANGE_MS);
   return () => clearTimeout(timer);
 });
@@ -33,7 +37,7 @@ effect(() => {
 /** Polls while a page shows transfers or what music apps are playing, because no event announces those. */
 export function useActivityPolling(everyMs: number): void {
   useEffect(() => {
-    refresh();
+    if (performance.now() - askedAt > everyMs) refresh();
     return pollWhileVisible(refresh, everyMs);
   }, [everyMs]);
 }

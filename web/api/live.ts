@@ -3,10 +3,11 @@ import { batch, computed, effect, type ReadonlySignal, type Signal, signal } fro
 import type { ApiEventData, ApiEventKind, UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { PROFILE_TOPICS, USER_DATA_TOPICS } from '../../lib/user-data/kinds.ts';
-import { type QueryOf, urlOf } from './client.ts';
+import { type QueryOf, requestHooks, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
 import { connection, fetchWithFailover, isAtOwnAddress, watchOwnComputer } from './machines.ts';
-import { hasAccess, needsLogin, openSession, permanentName } from './session.ts';
+import { SIGN } from './requests.ts';
+import { hasAccess, needsLogin, openSession, permanentName, session } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
 
@@ -74,8 +75,11 @@ export const reconnections = signal(0);
 const KEEP_ALIVE_MS = 5_000;
 const SILENCE_MS = 8_000;
 const PAUSE_MS = 1_000;
+/** How long the first reads wait for the stream, which a proxy may hold back. */
+const FIRST_STREAM_MS = 3_000;
 const FORBIDDEN = 403;
 const DATA = 'data: ';
+const SESSION = 'session: ';
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -130,6 +134,24 @@ const wantedStream = computed(() => {
   return urlOf('GET /api/events', { query });
 });
 
+/** Whether the first stream has opened, has failed, or is taking too long. */
+const isFirstStreamSettled = signal(false);
+/** Whether the page has read anything that a stream which opens now would not keep up to date. */
+let hasRead = false;
+
+/** Reads wait for the first stream. Otherwise they would have to be repeated, in case of a change in between. */
+const mayRead = computed(
+  () => isFirstStreamSettled.value || !isConnected.value || (session.value !== undefined && !wantedStream.value),
+);
+
+function beforeRead(path: string): Promise<void> | undefined {
+  if (path === SIGN) return undefined;
+  if (!mayRead.peek()) return until(mayRead).then(() => void (hasRead = true));
+  hasRead = true;
+  return undefined;
+}
+requestHooks.beforeRead = beforeRead;
+
 async function nextStream(): Promise<string> {
   if (wantedStream.peek() === undefined) release();
   let end = (): void => undefined;
@@ -172,6 +194,8 @@ async function follow(answer: Response, url: string): Promise<void> {
       const lines = (text + value).split('\n');
       text = lines.pop() ?? '';
       for (const line of lines) {
+        // The session is the one thing that the page has to read before the stream, so the stream repeats it.
+        if (line.startsWith(SESSION) && line !== SESSION + JSON.stringify(session.peek())) apply({ kind: 'network' });
         if (line.startsWith('event: ')) kind = KINDS.find((one) => line === `event: ${one}`);
         if (kind === undefined || !line.startsWith(DATA)) continue;
         publish(kind === 'userData' ? { ...(JSON.parse(line.slice(DATA.length)) as ApiEventData), kind } : { kind });
@@ -209,13 +233,16 @@ export async function listen(): Promise<never> {
   for (;;) {
     const url = await nextStream();
     relay();
+    const settle = (): void => void (isFirstStreamSettled.value = true);
+    setTimeout(settle, FIRST_STREAM_MS);
     const answer = await fetchWithFailover(url, { isStream: true }).catch(() => undefined);
+    if (answer?.ok && hasRead) refresh();
+    settle();
+
     if (answer === undefined) relay('unreachable');
     else if (answer.status === FORBIDDEN) publish('forbidden');
     else if (answer.ok) {
       relay('connected');
-      // Even a page that has only just loaded may have missed a change since its first requests.
-      refresh();
       const since = performance.now();
       await follow(answer, url).catch(() => undefined);
       if (wantedStream.peek() !== url || performance.now() - since > PAUSE_MS) continue;

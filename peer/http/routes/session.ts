@@ -1,6 +1,7 @@
 // Routes for logging in and out.
 import { hostName } from '../../../discovery/instance.ts';
 import { isLanName } from '../../../discovery/lan-name.ts';
+import type { Output } from '../../../lib/api/request.ts';
 import type { LoginJson, sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers, RouteCall } from '../route.ts';
@@ -21,6 +22,43 @@ export function startSession(
   const machine = access.computer.passesTo(request, account);
   const owner = machine || account.rank === 'owner';
   return { open: false, owner, user: userOf(account), pass: login, ...(machine && { machine }) };
+}
+
+export async function describeSession({
+  core,
+  access,
+  outsiders,
+  request,
+}: Pick<RouteCall<unknown>, 'core' | 'access' | 'outsiders' | 'request'>): Promise<Output<'GET /api/session'>> {
+  const visitor = await access.visitorOf(request);
+  const account = visitor.kind === 'person' ? visitor.account : undefined;
+  const machine = await access.managesComputer(request);
+
+  const owner = machine || account?.rank === 'owner';
+  const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
+  const session = await core.session().catch(() => undefined); // this route also answers while none can start
+  const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
+
+  const user = account ? userOf(account) : null;
+  const needsPerson = visitor.kind === 'machine' && (await access.needsPerson(request, 'listener').catch(() => false));
+  const closer = refused === 'closed' && core.closer;
+  const forms = privateCommands();
+  // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
+  const forVisitor = isLocalRequest(request) && forms?.full.startsWith('~/') ? forms.full : command();
+
+  return {
+    open: core.open,
+    owner,
+    user,
+    ...(forms && { command: machine ? forms.withData : forVisitor }),
+    ...(core.isInAppMenu && { appMenu: true }),
+    ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
+    ...(machine && { machine }),
+    ...(refused && { refused }),
+    ...(closer && { closed: { computer: core.name, by: closer.name } }),
+    ...(needsPerson && { needsPerson }),
+    ...(indexingPercent !== null && { indexingPercent }),
+  };
 }
 
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
@@ -63,38 +101,9 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     return { ok: true };
   },
 
-  'GET /api/session': async ({ core, access, outsiders, request, reply }) => {
-    const visitor = await access.visitorOf(request);
-    const account = visitor.kind === 'person' ? visitor.account : undefined;
-    const machine = await access.managesComputer(request);
-    reply.header('set-cookie', await access.computer.reconcile(request));
-
-    const owner = machine || account?.rank === 'owner';
-    const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
-    const session = await core.session().catch(() => undefined); // this route also answers while none can start
-    const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
-
-    const user = account ? userOf(account) : null;
-    const needsPerson =
-      visitor.kind === 'machine' && (await access.needsPerson(request, 'listener').catch(() => false));
-    const closer = refused === 'closed' && core.closer;
-    const forms = privateCommands();
-    // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
-    const forVisitor = isLocalRequest(request) && forms?.full.startsWith('~/') ? forms.full : command();
-
-    return {
-      open: core.open,
-      owner,
-      user,
-      ...(forms && { command: machine ? forms.withData : forVisitor }),
-      ...(core.isInAppMenu && { appMenu: true }),
-      ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
-      ...(machine && { machine }),
-      ...(refused && { refused }),
-      ...(closer && { closed: { computer: core.name, by: closer.name } }),
-      ...(needsPerson && { needsPerson }),
-      ...(indexingPercent !== null && { indexingPercent }),
-    };
+  'GET /api/session': async (call) => {
+    call.reply.header('set-cookie', await call.access.computer.reconcile(call.request));
+    return describeSession(call);
   },
 
   'POST /api/login-link': async ({ access, request }) => {

@@ -100,8 +100,9 @@ export class QueueSync {
       // An edit may rename the queue's album or artist.
       void changes.corrections.value;
       if (!hasAccess.value) return;
-      if (this.#updates.isEmpty) this.#refresh();
-      else void this.#updates.send();
+      if (!this.#updates.isEmpty) void this.#updates.send();
+      // Which queue to show depends on the devices that are online.
+      else if (deviceList.value !== undefined) this.#refresh();
     });
     // A book may have been cut into other files. One that is playing finds out with its next report.
     changes.catalog.subscribe(() => {

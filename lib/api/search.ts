@@ -4,7 +4,7 @@ import { count } from './fields.ts';
 import { AlbumSchema, ArtistSchema, GenreSchema } from './library.ts';
 import { PlaylistsSchema } from './playlists.ts';
 import type { Routes } from './route.ts';
-import { array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
+import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
 import { folderParents, FolderSchema } from './tree.ts';
 
@@ -35,6 +35,7 @@ const GroupedSearchSchema = extend(
     genres: array(GenreSchema),
     playlists: PlaylistsSchema,
     ...foundNames,
+    areNamesPending: { ...flag, description: 'Set if `names=ifReady` has left out `folders` and `byFileName`' },
   },
 );
 
@@ -55,6 +56,12 @@ export const searchRoutes = {
         groups: {
           ...flag,
           description: 'Whether to also return the top few matching albums, artists, genres and playlists',
+        },
+        names: {
+          ...choice(['always', 'ifReady', 'never']),
+          description:
+            'Whether to also search the names of shown folders and files, which can take seconds after a start. ' +
+            '`ifReady` only waits for that if nothing else is found. Default: `always`.',
         },
       },
     ),

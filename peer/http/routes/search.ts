@@ -1,10 +1,10 @@
 // Routes for search across songs, albums, artists, genres and playlists.
 import { setImmediate } from 'node:timers/promises';
 import type { Output } from '../../../lib/api/request.ts';
-import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
+import type { searchRoutes } from '../../../lib/api/search.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { groupedBySeries } from '../../../lib/music/series-order.ts';
-import { searchNames } from '../../library/folders/search-results.ts';
+import { areNamesReady, searchNames } from '../../library/folders/search-results.ts';
 import { type ScopedCaller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { playlistsNamed } from './playlists.ts';
@@ -16,7 +16,9 @@ const GROUP = { limit: 6, offset: 0 };
 /** More books than a series has. */
 const SERIES_BOOKS_MAX = 100;
 
-async function groupsOf(call: ScopedCaller, words: string): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
+type Groups = Pick<Output<'GET /api/search'>, 'albums' | 'artists' | 'genres' | 'playlists'>;
+
+async function groupsOf(call: ScopedCaller, words: string): Promise<Groups> {
   // Other requests get a turn first, because the search for songs has just run, and takes long for a single letter.
   await setImmediate();
   const { library } = call.scope;
@@ -46,16 +48,20 @@ async function groupsOf(call: ScopedCaller, words: string): Promise<Omit<Output<
 export const searchHandlers: Handlers<typeof searchRoutes> = {
   'GET /api/search': async (call) => {
     const { core, scope } = call;
-    const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false } = call.query;
+    const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false, names = 'always' } = call.query;
     const words = q.trim();
     core.scans.request(words);
 
     const songs = await scope.songs.searchLazily(words, { limit, offset });
-    const names =
-      offset === 0 &&
-      words !== '' &&
-      (await searchNames(await core.session(), { words, limit, libraries: scope.limit }));
-    const found = { ...songs, ...names };
-    return groups ? { ...found, ...(await groupsOf(call, words)) } : found;
+    const grouped: Groups = groups ? await groupsOf(call, words) : {};
+    const byTags = { ...songs, ...grouped };
+    if (names === 'never' || offset > 0 || words === '') return byTags;
+
+    const session = await core.session();
+    const hasResults = songs.total !== 0 || Object.values(grouped).some((group) => group.length > 0);
+    if (names === 'ifReady' && hasResults && !areNamesReady(session.folderTree))
+      return { ...byTags, areNamesPending: true };
+
+    return { ...songs, ...(await searchNames(session, { words, limit, libraries: scope.limit })), ...grouped };
   },
 };

@@ -15,12 +15,20 @@ export interface NameQuery {
   readonly libraries: LibraryScope | undefined;
 }
 
+const searchedTrees = new WeakSet<FolderTree>();
+
+/** Whether a search has been through the whole tree, so that the next has little or nothing to read. */
+export const areNamesReady = (folderTree: FolderTree): boolean => searchedTrees.has(folderTree);
+
 /** Empty lists are left out, so that a house without shown folders gets neither. */
 export async function searchNames(
   { folderTree, library: api }: { readonly folderTree: FolderTree; readonly library: Pick<LibraryApi, 'tracksOf'> },
   { words, limit, libraries }: NameQuery,
 ): Promise<FoundNamesJson> {
-  if (await folderTree.isEmpty()) return {};
+  if (await folderTree.isEmpty()) {
+    searchedTrees.add(folderTree);
+    return {};
+  }
   const view = await folderTree.view(libraries);
 
   // The search by tags also forgives typos, and knows genres and composers.
@@ -31,6 +39,8 @@ export async function searchNames(
   const directories = await inTurns(findFolders(view, words));
   const folders = directories.slice(0, limit).map((each) => ({ ...view.toJson(each), parents: view.parentsOf(each) }));
   const rows = await findByFileName(view, { words, limit, isFoundAlready });
+  // A search that reaches its limit leaves the remaining names unread.
+  if (rows.length < limit) searchedTrees.add(folderTree);
   const byFileName = await api.tracksOf(view.tracksAt(rows)).toArray();
 
   return { ...(folders.length > 0 && { folders }), ...(byFileName.length > 0 && { byFileName }) };

@@ -17,7 +17,8 @@ import { ScanNotice } from '../../widgets/scans/scan-notice.tsx';
 function Finder({ onPin }: { readonly onPin: (collection: Collection) => void }): VNode {
   const [text, setText] = useState('');
   const q = text.trim();
-  const found = useQuery('GET /api/search', q ? { query: { q, limit: 1, groups: true } } : null).value.value;
+  const found = useQuery('GET /api/search', q ? { query: { q, limit: 1, groups: true, names: 'never' } } : null).value
+    .value;
   const pin = (collection: Collection): void => {
     setText('');
     onPin(collection);

@@ -28,7 +28,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
   const asked = typed.value.trim();
   const { value: found } = useQuery(
     'GET /api/search',
-    asked === '' ? null : { query: { q: asked, limit: SHOWN } },
+    asked === '' ? null : { query: { q: asked, limit: SHOWN, names: 'never' } },
   ).value;
 
   const forget = (song: string): void => {

@@ -1,20 +1,25 @@
 // The shown folders that a search finds, and the songs that it only finds by the names of their files.
 import type { VNode } from 'preact';
+import type { FoundNamesJson } from '../../../lib/api/search.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
 import { search as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { playInItsBook } from '../../widgets/library/album-play.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import type { Found } from './search-chips.tsx';
 
 interface NameResultsProps {
-  readonly found: Found;
+  readonly found: FoundNamesJson;
   readonly query: string;
-  readonly source: { readonly name: string; readonly href: string };
 }
 
-export const NameResults = ({ found: { folders, byFileName }, query, source }: NameResultsProps): VNode => (
+/** The search, as the place that its songs are played from. */
+export const sourceOf = (q: string): { name: string; href: string } => ({
+  name: words.source,
+  href: `/search?${new URLSearchParams({ q })}`,
+});
+
+export const NameResults = ({ found: { folders, byFileName }, query }: NameResultsProps): VNode => (
   <>
     {folders && (
       <section class="found-playlists">
@@ -41,7 +46,7 @@ export const NameResults = ({ found: { folders, byFileName }, query, source }: N
     {byFileName && (
       <section>
         <h2>{words.byFileName}</h2>
-        <SongList songs={byFileName} source={source} marked={query} playElsewhere={playInItsBook} />
+        <SongList songs={byFileName} source={sourceOf(query)} marked={query} playElsewhere={playInItsBook} />
       </section>
     )}
   </>

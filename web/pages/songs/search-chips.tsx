@@ -10,7 +10,7 @@ import type { FoundLists } from './found-lists.tsx';
 
 export type Found = Output<'GET /api/search'>;
 
-const RESULTS_MAX = 100;
+export const RESULTS_MAX = 100;
 const KINDS: readonly (readonly [SearchKind, string])[] = [
   ['all', search.all],
   ['songs', common.songsPage],
@@ -40,14 +40,15 @@ function merged<T extends { readonly id: string }>(best: readonly T[] = [], more
   return [...best, ...more.filter(({ id }) => !best.some((one) => one.id === id))];
 }
 
+export const READY_NAMES = { names: 'ifReady' } as const;
 const BY_NAME = { respell: true, ...EVERY_LIBRARY } as const;
 
 /** Keeps the results of the chosen kind, and fetches more of them. */
 export function useNarrowed(q: string, found: Found | undefined, lists: FoundLists): [Found | undefined, FoundLists] {
   const kind = searchKind.value;
-  const inputFor = (wanted: SearchKind, more?: typeof BY_NAME) =>
+  const inputFor = (wanted: SearchKind, more: typeof BY_NAME | typeof READY_NAMES) =>
     found && kind === wanted ? { query: { q, limit: RESULTS_MAX, ...more } } : null;
-  const { songs, byFileName } = useQuery('GET /api/search', inputFor('songs')).value.value ?? found ?? {};
+  const { songs, byFileName } = useQuery('GET /api/search', inputFor('songs', READY_NAMES)).value.value ?? found ?? {};
   const albums = useQuery('GET /api/albums', inputFor('albums', BY_NAME)).value.value?.albums;
   const artists = useQuery('GET /api/artists', inputFor('artists', BY_NAME)).value.value?.artists;
   if (kind === 'all' || found === undefined) return [found, lists];

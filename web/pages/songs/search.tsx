@@ -23,8 +23,8 @@ import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
 import { ComposerResults, useFoundComposers } from './found-composers.tsx';
-import { NameResults } from './found-names.tsx';
-import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
+import { NameResults, sourceOf } from './found-names.tsx';
+import { type Found, READY_NAMES, RESULTS_MAX, SearchChips, useNarrowed } from './search-chips.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { wishlist, search as words } from '../../locales/later-texts.ts';
 import { WishlistRow } from '../../widgets/wishlist/albums.tsx';
@@ -41,7 +41,7 @@ function step(event: KeyboardEvent): void {
 
   const placeOf = (control: Element | null): Element | null | undefined => control?.closest('li, .best, .song');
   const here = placeOf(event.target as Element);
-  const controls = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('a, button, .song')];
+  const controls = [...document.querySelectorAll<HTMLElement>('.search-results :is(a, button, .song)')];
   const stops = controls.filter((control) => control.tabIndex >= 0 || placeOf(control) === here);
   const others = stops.filter((control) => placeOf(control) !== here || control === event.target);
   const next = others[others.indexOf(event.target as HTMLElement) + way];
@@ -65,12 +65,12 @@ interface ResultsProps {
   readonly lists: FoundLists;
   readonly decade: FoundDecade;
   readonly query: string;
+  readonly hasNames: boolean;
 }
 
-function Results({ found, lists, decade, query }: ResultsProps) {
+function Results({ found, lists, decade, query, hasNames }: ResultsProps) {
   const best = searchKind.value === 'all' ? bestOf(found, query) : undefined;
   const { songs, albums = [], artists = [], genres = [], total } = found;
-  const source = { name: words.source, href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best?.href !== `/artists/${id}`);
   const composers = useFoundComposers(found, query);
 
@@ -136,7 +136,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
               <a href={`/songs?${new URLSearchParams({ q: query })}`}>{words.allOf(number(total))}</a>
             )}
           </div>
-          <SongList songs={songs} source={source} marked={query} playElsewhere={playInItsBook} />
+          <SongList songs={songs} source={sourceOf(query)} marked={query} playElsewhere={playInItsBook} />
         </section>
       )}
       {albums.length > 0 && (
@@ -165,7 +165,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
         </section>
       )}
       <ListResults {...lists} query={query} />
-      <NameResults found={found} query={query} source={source} />
+      {hasNames && <NameResults found={found} query={query} />}
     </div>
   );
 }
@@ -174,7 +174,7 @@ export function Search() {
   const query = searched.value.trim();
   const { value, error } = useQuery(
     'GET /api/search',
-    query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
+    query === '' ? null : { query: { q: query, limit: SONGS, groups: true, ...READY_NAMES } },
   ).value;
 
   // While somebody types, the previous results stay on screen until the new ones arrive.
@@ -188,6 +188,17 @@ export function Search() {
   const { value: wanted, error: wishlistError } = useWishlist(of === '' ? null : { q: of, limit: WISHLIST_ROWS });
   const mayBeWanted = wanted ? Boolean(wanted.matching) : !wishlistError;
 
+  // The first search after a start gets the names of folders and files later. They then go below everything else, and
+  // stay there until the words change, so that nothing moves under a finger.
+  const lateWords = useRef('');
+  lateWords.current = all?.areNamesPending || lateWords.current === of ? of : '';
+  const isOnlySongs = searchKind.value === 'songs';
+  const areNamesLate = lateWords.current !== '' && (isOnlySongs || searchKind.value === 'all');
+  const late = useQuery(
+    'GET /api/search',
+    areNamesLate ? { query: { q: of, limit: isOnlySongs ? RESULTS_MAX : SONGS } } : null,
+  ).value.value;
+
   const { url } = useLocation();
   useEffect(readAddress, [url]);
   // On a phone the keyboard would cover the results that somebody comes back to.
@@ -200,6 +211,7 @@ export function Search() {
     !decade.result &&
     !found.folders &&
     !found.byFileName &&
+    (!areNamesLate || (late && !late.byFileName)) &&
     [found.songs, found.albums, found.artists, found.genres, lists.lists, lists.stations].every(
       (group = []) => group.length === 0,
     );
@@ -224,7 +236,7 @@ export function Search() {
         </section>
       )}
       {query !== '' && found !== undefined && !isEmpty && (
-        <Results found={found} lists={lists} decade={decade} query={of} />
+        <Results found={found} lists={lists} decade={decade} query={of} hasNames={!areNamesLate} />
       )}
       {Boolean(wanted?.matching) && (
         <section class="wishlist found-wishlist">
@@ -236,6 +248,11 @@ export function Search() {
             <WishlistRow key={row.id} row={row} />
           ))}
         </section>
+      )}
+      {late && (
+        <div class="search-results" onKeyDown={step} onClickCapture={() => rememberSearch(of)}>
+          <NameResults found={isOnlySongs ? { byFileName: late.byFileName } : late} query={of} />
+        </div>
       )}
     </>
   );

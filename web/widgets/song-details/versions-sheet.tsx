@@ -49,8 +49,10 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
   const body = { profile: profile.value };
   const isAlbum = id.startsWith('al-');
   const { parts = [], songs: choices = [], isEdited } = useQuery('GET /api/versions/:id', { params }).value.value ?? {};
-  const found = useQuery('GET /api/search', q.trim() ? { query: { q, limit: RESULTS, groups: isAlbum } } : null).value
-    .value;
+  const found = useQuery(
+    'GET /api/search',
+    q.trim() ? { query: { q, limit: RESULTS, groups: isAlbum, names: 'never' } } : null,
+  ).value.value;
   const { value: computers = [] } = useQuery('GET /api/computers', {}, ['members']).value;
 
   const partRows = parts.flatMap(({ songId: part, song, songs }) =>

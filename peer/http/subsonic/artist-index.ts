@@ -1,31 +1,33 @@
-// The index of all artists, which apps load whenever they open. A large library's takes a second to write, so each
-// artist's entry is kept as bytes until that artist changes. Kept entries are shared between people: those of artists
-// that the person has liked or rated are written again for each request.
+// The index of all artists and top folders, which apps load whenever they open. A large library's takes a second to
+// write, so each entry is kept as bytes: an artist's until that artist changes, and a folder's as long as its view.
+// Kept entries are shared between people, so those that the person has liked or rated are written for each request.
+import { LRUCache } from 'lru-cache';
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { Artist } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
-import { grown } from '../../../storage/library/search/arena.ts';
 import { toArtistJson } from '../../library/album-json.ts';
 import { selectArtists } from '../../library/artists.ts';
+import type { Directory } from '../../library/folders/directories.ts';
+import type { FolderView } from '../../library/folders/folder-view.ts';
 import { musicOutside } from '../../library/folders/music-outside.ts';
 import { changedArtists, following, followingByKey } from '../../library/following.ts';
 import { hasWholeArtist, type LibraryScope, scopeKey, SCOPES_MAX } from '../../library/libraries.ts';
 import { selectAlbums } from '../../library/selections.ts';
 import type { Call } from './endpoint.ts';
-import { artistShown } from './to-subsonic.ts';
+import { artistShown, marksShown } from './to-subsonic.ts';
 import type { Content } from './response.ts';
 import { xmlElementOf } from './format/xml.ts';
 import { compareSortTexts, headingOf } from '../../../lib/music/collation.ts';
 import { sortText } from '../../../lib/music/names.ts';
-import { isPartOf, partSuffixOf, type Tree } from './folder-ids.ts';
-import type { Subfolder } from './folders.ts';
+import { type Folder, folderAt, isPartOf, partSuffixOf, type Tree } from './folder-ids.ts';
+import { subfolderShown, subjectOf } from './folders.ts';
+import { Entries, type Run, runOf } from './index-entries.ts';
 
 /** A few milliseconds of work. */
 const WRITTEN_PER_STEP = 256;
 const COPIED_PER_STEP = 16_384;
-const PAGE_BYTES = 64 * 1024;
 
 /** Guests of single songs are not in the index. They are found by searching. */
 export const hasAlbums = ({ albums, otherSongs }: ArtistJson): boolean => albums > 0 || Boolean(otherSongs);
@@ -37,89 +39,7 @@ export function unknownArtistIn(library: Library, libraries: LibraryScope | unde
 }
 
 const letterOf = ({ sort = '' }: ArtistJson): string => headingOf(sort);
-
-/** The numbers kept for each entry: the page (buffer) that holds its bytes, their start and end, its letter, and the
- *  offset for its picture's address. Pages count from 1, so that 0 means "not written". */
-const CELL = { page: 0, start: 1, end: 2, letter: 3, imageAt: 4 } as const;
-const CELLS = 5;
-
-/** Kept entries lack the start of their picture's address, which differs from app to app and is inserted after this
- *  pattern. An artist's name can't match the pattern, because quotes in names are escaped. */
-const BEFORE_IMAGE = /"artistImageUrl":"| artistImageUrl="/;
-
-/** Adjacent entries, which are copied together. */
-interface Run {
-  readonly page: Buffer;
-  readonly start: number;
-  end: number;
-}
-
-const runOf = (text: string): Run => {
-  const page = Buffer.from(text);
-  return { page, start: 0, end: page.length };
-};
-
-/** Written entries, by the rows of their artists. Bytes are only appended, so a run stays valid. */
-class Entries {
-  readonly #pages: Buffer[] = [Buffer.alloc(0), Buffer.alloc(0)];
-  readonly #letters: string[] = [];
-  #cells: Uint32Array = new Uint32Array(CELLS);
-  #end = 0;
-  #outdatedBytes = 0;
-
-  /** Whether outdated entries fill more than about half of the pages. */
-  get isWasteful(): boolean {
-    return 2 * this.#outdatedBytes > this.#pages.length * PAGE_BYTES;
-  }
-
-  has(row: number): boolean {
-    return this.#cell(row, CELL.page) !== 0;
-  }
-
-  set(row: number, letter: string, text: string): void {
-    const bytes = Buffer.byteLength(text);
-    if (this.#end + bytes > (this.#pages.at(-1) as Buffer).length) {
-      this.#pages.push(Buffer.alloc(Math.max(bytes, PAGE_BYTES)));
-      this.#end = 0;
-    }
-
-    const start = this.#end;
-    this.#end += (this.#pages.at(-1) as Buffer).write(text, start);
-
-    if (this.#letters.lastIndexOf(letter) < 0) this.#letters.push(letter);
-    this.#cells = grown(this.#cells, (row + 1) * CELLS);
-    const image = BEFORE_IMAGE.exec(text);
-    const imageAt = image ? start + Buffer.byteLength(text.slice(0, image.index) + image[0]) : 0;
-    this.#cells.set(
-      [this.#pages.length - 1, start, this.#end, this.#letters.lastIndexOf(letter), imageAt],
-      row * CELLS,
-    );
-  }
-
-  delete(row: number): void {
-    this.#outdatedBytes += this.#cell(row, CELL.end) - this.#cell(row, CELL.start);
-    this.#cells.fill(0, row * CELLS, (row + 1) * CELLS);
-  }
-
-  /** Appends an entry to the runs of its letter, unless it is empty. */
-  appendTo(runsOf: (letter: string) => Run[], row: number, imageBase: Run): void {
-    const start = this.#cell(row, CELL.start);
-    const end = this.#cell(row, CELL.end);
-    if (start === end) return;
-
-    const page = this.#pages[this.#cell(row, CELL.page)] as Buffer;
-    const runs = runsOf(this.#letters[this.#cell(row, CELL.letter)] as string);
-    const last = runs[runs.length - 1];
-    const imageAt = this.#cell(row, CELL.imageAt);
-    if (last?.page === page && last.end === start) last.end = imageAt || end;
-    else runs.push({ page, start, end: imageAt || end });
-    if (imageAt !== 0) runs.push(imageBase, { page, start: imageAt, end });
-  }
-
-  #cell(row: number, cell: number): number {
-    return this.#cells[row * CELLS + cell] ?? 0;
-  }
-}
+const letterOfFolder = ({ name }: Folder): string => headingOf(sortText(name));
 
 const keptEntries = (): ((library: Library) => Entries) =>
   following({
@@ -160,18 +80,52 @@ const SYNTAXES = {
   },
 } as const;
 
-/** For `getIndexes`: the top shown folders, and the tree that decides which artists are listed beside them. */
-export interface ShownIndex {
-  readonly folders: readonly Subfolder[];
-  readonly tree: Tree;
+/** What the index of a tree lists. */
+interface TreeIndex {
+  /** The top folders. Their positions are the keys of `subjects` and `entries`. */
+  readonly directories: readonly Directory[];
+  /** The album or artist whose marks each folder shows. It is filled in when the folder's entry is first written. */
+  readonly subjects: (string | undefined)[];
+  readonly entries: Record<keyof typeof SYNTAXES, Entries>;
+  /** The artists who are listed beside the folders, and those of them whose entry holds only a part of their music. */
+  readonly artists: readonly Artist[];
+  readonly partial: ReadonlySet<Artist>;
 }
 
-/** The bytes of the field `index`: artists under their first letters. @param imageBase see `artistImageBase` */
+const artistsWithin = (library: Library, libraries: LibraryScope | undefined): readonly Artist[] =>
+  selectArtists(library, { libraries, albumArtists: libraries !== undefined });
+
+function newTreeIndex(tree: Tree): TreeIndex {
+  const { view } = tree;
+  const artists = artistsWithin(view.library, view.scope).filter(({ id }) => musicOutside(view).isListed(id));
+  return {
+    directories: [...view.foldersIn(view.top), ...(view.rowsIn(view.top).length > 0 ? [view.top] : [])],
+    subjects: [],
+    entries: { json: new Entries(), xml: new Entries() },
+    artists,
+    partial: new Set(artists.filter(({ id }) => isPartOf(tree, id))),
+  };
+}
+
+/** A view covers one scope, and is replaced when the tree or the library changes. */
+const treeIndexes = new WeakMap<FolderView, LRUCache<string, TreeIndex>>();
+
+function treeIndexOf(tree: Tree): TreeIndex {
+  // The ids in an index end with the libraries that the app has chosen.
+  const byChoice = treeIndexes.getOrInsertComputed(tree.view, () => new LRUCache({ max: SCOPES_MAX }));
+  const index = byChoice.get(tree.chosen.join()) ?? newTreeIndex(tree);
+  byChoice.set(tree.chosen.join(), index);
+  return index;
+}
+
+/** The bytes of the field `index`: artists under their first letters.
+ *  @param imageBase see `artistImageBase`
+ *  @param shown for `getIndexes`: the tree whose top folders are listed, beside the artists of all other music */
 export async function artistIndex(
   call: Call,
   kind: keyof typeof SYNTAXES,
   imageBase: string,
-  shown?: ShownIndex,
+  shown?: Tree,
 ): Promise<Buffer[]> {
   const { entriesOf, partialEntriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
@@ -181,13 +135,15 @@ export async function artistIndex(
   await people.settled();
   const library = await catalog.library();
   const { profile } = call.who;
+  const artistMarks = [...people.stars.artistsOf(profile), ...people.ratings.artistsOf(profile)];
 
   const letters = new Map<string, Run[]>();
   const runsOf = (letter: string): Run[] => letters.getOrInsert(letter, []);
 
-  const outside = shown && !shown.tree.view.isEmpty ? musicOutside(shown.tree.view) : undefined;
+  const outside = shown && !shown.view.isEmpty ? musicOutside(shown.view) : undefined;
   // Without shown folders or a chosen library, every entry holds its whole artist.
-  const tree = outside || shown?.tree.chosen.length ? shown?.tree : undefined;
+  const tree = outside || shown?.chosen.length ? shown : undefined;
+  const treeIndex = tree && treeIndexOf(tree);
   const partSuffix = tree ? partSuffixOf(tree) : '';
   const suffixOf = (id: string): string => (tree && isPartOf(tree, id) ? partSuffix : '');
 
@@ -201,8 +157,7 @@ export async function artistIndex(
   };
 
   function* addAll(artists: readonly Artist[]): Steps<void> {
-    const marks = [...people.stars.artistsOf(profile), ...people.ratings.artistsOf(profile)];
-    const marked = new Set(marks.map(({ id }) => library.artist(id)?.row));
+    const marked = new Set(artistMarks.map(({ id }) => library.artist(id)?.row));
 
     /** Returns the position at which to continue. */
     const addSome = (start: number): number => {
@@ -213,14 +168,13 @@ export async function artistIndex(
       let at = start;
       for (let written = 0; at < end && written < WRITTEN_PER_STEP; at++) {
         const artist = artists[at] as Artist;
-        if (outside && !outside.isListed(artist.id)) continue;
         if (marked.has(artist.row)) {
           addPersonal(toArtistJson(artist, library, libraries));
           written += 1;
           continue;
         }
 
-        const suffix = tree ? suffixOf(artist.id) : '';
+        const suffix = treeIndex?.partial.has(artist) ? partSuffix : '';
         const isWhole = suffix === '' && hasWholeArtist(library, libraries, artist);
         const entries = isWhole ? whole : partial.getOrInsertComputed(suffix, partialWith);
         if (!entries.has(artist.row)) {
@@ -237,15 +191,34 @@ export async function artistIndex(
     for (let at = addSome(0); at < artists.length; at = addSome(at)) yield;
   }
 
-  function* addFolders(folders: readonly Subfolder[]): Steps<void> {
-    for (const [i, folder] of folders.entries()) {
-      runsOf(headingOf(sortText(folder.name))).push(runOf(entry(folder)));
-      if ((i + 1) % WRITTEN_PER_STEP === 0) yield;
+  function* addFolders(tree: Tree, { directories, subjects, entries }: TreeIndex): Steps<void> {
+    const albumMarks = [...people.stars.albumsOf(profile), ...people.ratings.albumsOf(profile)];
+    const marked = new Set<string | undefined>([...artistMarks, ...albumMarks].map(({ id }) => id));
+    const kept = entries[kind];
+
+    let written = 0;
+    for (const [i, directory] of directories.entries()) {
+      if (!kept.has(i)) {
+        const folder = folderAt(tree, directory);
+        subjects[i] = subjectOf(folder);
+        kept.set(i, letterOfFolder(folder), entry(subfolderShown(folder, directory)));
+        if (++written % WRITTEN_PER_STEP === 0) yield;
+      }
+
+      if (!marked.has(subjects[i])) {
+        kept.appendTo(runsOf, i, imageRun);
+        continue;
+      }
+
+      const folder = folderAt(tree, directory);
+      const marks = marksShown({ people, profile }, subjects[i] as string);
+      runsOf(letterOfFolder(folder)).push(runOf(entry({ ...subfolderShown(folder, directory), ...marks })));
+      if (++written % WRITTEN_PER_STEP === 0) yield;
     }
   }
 
-  if (shown) await inTurns(addFolders(shown.folders));
-  await inTurns(addAll(selectArtists(library, { libraries, albumArtists: libraries !== undefined })));
+  if (tree && treeIndex) await inTurns(addFolders(tree, treeIndex));
+  await inTurns(addAll(treeIndex?.artists ?? artistsWithin(library, libraries)));
   if (outside?.isListed(NO_ARTIST) ?? true) addPersonal(unknownArtistIn(library, libraries));
 
   // Artists arrive in order, but folders may have started letters that come later.

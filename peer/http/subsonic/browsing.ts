@@ -10,11 +10,11 @@ import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { musicOutside } from '../../library/folders/music-outside.ts';
 import { scopeKey } from '../../library/libraries.ts';
 import { artistImageBase } from './artist-images.ts';
-import { artistIndex, hasAlbums, type ShownIndex, unknownArtistIn } from './artist-index.ts';
+import { artistIndex, hasAlbums, unknownArtistIn } from './artist-index.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { isFolderId, isPartOf, openTree, partSuffixOf, type Tree } from './folder-ids.ts';
-import { exampleIdOf, folderDirectory, subfoldersOf, topChildrenOf, topSongsOf } from './folders.ts';
+import { exampleIdOf, folderDirectory, topChildrenOf, topSongsOf } from './folders.ts';
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import {
@@ -43,19 +43,16 @@ async function artistsOfAlbums(call: Call, { view }: Tree): Promise<LazyList<Art
   return artists.concat(unknown).mapSlices((some) => some.filter(isListed));
 }
 
-const indexFor = async (call: Call, shown?: ShownIndex): Promise<Written> =>
+const indexFor = async (call: Call, shown?: Tree): Promise<Written> =>
   new Written(await artistIndex(call, call.format.kind === 'xml' ? 'xml' : 'json', await artistImageBase(call), shown));
 
 /** Lists the top shown folders and their songs, and the artists of all other music, unless the app already has them. */
 async function indexes(call: Call): Promise<Content> {
   const tree = await openTree(call);
   const { view, chosen } = tree;
-  const hasTopSongs = view.rowsIn(view.top).length > 0;
-  const directories = [...view.foldersIn(view.top), ...(hasTopSongs ? [view.top] : [])];
-  const shown = { tree, folders: await subfoldersOf(call, tree, directories) };
 
   // The addresses of pictures differ from app to app, and must not count as a change.
-  const contents = await artistIndex(call, 'json', '', shown);
+  const contents = await artistIndex(call, 'json', '', tree);
   if (!view.isEmpty) contents.push(Buffer.from(view.digest));
   // Another limit can change what the entries hold without changing the entries.
   contents.push(Buffer.from(scopeKey(call.scope.limit)));
@@ -67,7 +64,7 @@ async function indexes(call: Call): Promise<Content> {
   const fields = { ignoredArticles: IGNORED_ARTICLES, lastModified };
   if (Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified) return { indexes: fields };
 
-  const index = await indexFor(call, shown);
+  const index = await indexFor(call, tree);
   return { indexes: { ...fields, index, ...(!view.isEmpty && { child: await topSongsOf(call, tree) }) } };
 }
 

@@ -64,16 +64,19 @@ export async function coverOfFolder(call: Call, shown: string): Promise<string |
 }
 
 /** The fields that a subfolder has both in the index and in its parent. */
-export interface Subfolder extends Content {
+interface Subfolder extends Content {
   readonly id: string;
   readonly name: string;
 }
 
-export async function subfoldersOf(
-  { peer, who }: Call,
-  tree: Tree,
-  directories: readonly Directory[],
-): Promise<Subfolder[]> {
+/** A subfolder without anybody's likes and ratings. */
+export const subfolderShown = ({ id, name, view }: Folder, directory: Directory): Subfolder => ({
+  id,
+  name,
+  coverArt: toSubsonicCover(view.toJson(directory).cover),
+});
+
+async function subfoldersOf({ peer, who }: Call, tree: Tree, directories: readonly Directory[]): Promise<Subfolder[]> {
   const { people } = await peer.session();
   await people.settled();
 
@@ -83,9 +86,7 @@ export async function subfoldersOf(
       const folder = folderAt(tree, directory);
       const subject = subjectOf(folder);
       const count = subfolders.push({
-        id: folder.id,
-        name: folder.name,
-        coverArt: toSubsonicCover(tree.view.toJson(directory).cover),
+        ...subfolderShown(folder, directory),
         ...(subject && marksShown({ people, profile: who.profile }, subject)),
       });
       if (count % FOLDERS_PER_STEP === 0) yield;

@@ -18,6 +18,7 @@ export class FolderView {
   readonly #directories: Directories;
   readonly #totals = new Map<Directory, number>();
   #allDirectories: readonly Directory[] | undefined;
+  #digest: string | undefined;
   #isCovered: ((track: LibrarySong) => boolean) | undefined;
 
   constructor(directories: Directories, { library, store, scope }: Pick<FolderView, 'library' | 'store' | 'scope'>) {
@@ -42,7 +43,7 @@ export class FolderView {
 
   /** A text that changes with any name or file in the tree. */
   get digest(): string {
-    return `${this.#directories.checksum} ${this.totalOf(this.top)}`;
+    return (this.#digest ??= `${this.#directories.checksum} ${this.totalOf(this.top)}`);
   }
 
   /** The top folder is found even if it is empty. */

@@ -146,6 +146,33 @@ t.test('a star or rating is either stored or refused', async (t) => {
   t.strictSame(await starred(), ['Marisol Quay']);
 });
 
+t.test("a folder's entry follows each person's own likes and ratings, and the chosen library", async (t) => {
+  const entryOf = async (app: MusicApp, values?: Values): Promise<any> =>
+    (await entriesOf(app, values)).find(({ name }) => name === 'Toddlers');
+  const plain = await entryOf(anna);
+  const { lastModified } = (await anna.ask('getIndexes')).indexes;
+
+  await anna.ask('setRating', { id: plain.id, rating: 4 });
+  t.strictSame(await entryOf(anna, { ifModifiedSince: lastModified }), { ...plain, userRating: 4 });
+  t.strictSame(await entryOf(ben), plain);
+  await anna.ask('setRating', { id: plain.id, rating: 0 });
+  await ben.ask('star', { id: plain.id });
+  t.match(await entryOf(ben), { starred: String });
+  t.strictSame(await entryOf(anna), plain);
+
+  // Anna's request is the first that writes these entries, and she likes Marisol Quay.
+  const marisolOf = async (app: MusicApp): Promise<any> =>
+    (await entriesOf(app, { musicFolderId: [MUSIC, KIDS] })).find(({ name }) => name === 'Marisol Quay');
+  t.match([await marisolOf(anna), await marisolOf(ben)], [{ starred: String }, { starred: undefined }]);
+
+  // Ben's limit and Anna's choice cover the same library, but only a choice is part of the ids.
+  await ben.ask('unstar', { id: plain.id });
+  await limitBen(['Kids']);
+  t.equal((await entryOf(anna, { musicFolderId: KIDS })).id, `${plain.id}-${KIDS}`);
+  t.strictSame(await entryOf(ben), plain);
+  await limitBen();
+});
+
 t.test('a limit holds in every folder, list and lookup from the moment that it is set', async (t) => {
   const adult = songNamed('Take');
   const { artistId } = adult;
@@ -173,4 +200,19 @@ t.test('a limit holds in every folder, list and lookup from the moment that it i
 
   await limitBen(['Kids', 'Books']);
   t.equal(await albumCount(ben), 2);
+});
+
+t.test('the index follows a new file and a new library', async (t) => {
+  const hasZoo = async (app: MusicApp): Promise<boolean> => (await entriesOf(app)).some(({ name }) => name === 'Zoo');
+  await limitBen(['Kids']);
+  t.strictSame([await hasZoo(anna), await hasZoo(ben)], [false, false]);
+
+  await mkdir(join(shownFolder, 'Zoo'));
+  await writeFile(join(shownFolder, 'Zoo/1.flac'), flacFile({ ARTIST: 'Leo', ALBUM: 'Cats', TITLE: 'Lion' }, 2_000));
+  await asMachine(peer, '/api/folders/rescan', {});
+  t.equal(...(await eventually(() => hasZoo(anna), true)));
+  t.notOk(await hasZoo(ben));
+
+  await asMachine(peer, '/api/folders/library', { path: join(shownFolder, 'Zoo'), name: 'Kids' });
+  t.equal(...(await eventually(() => hasZoo(ben), true)));
 });

@@ -48,6 +48,24 @@ export function differences(
 interface Sources extends Listening {
   readonly library: Library;
   readonly totalOf: (group: Album | Artist) => Heard;
+  readonly isStarred: (group: Album | Artist) => boolean;
+}
+
+/** Has a 1 at the row of each track that was found to be a recording by itself, which takes four lookups. */
+const knownAlone = new WeakMap<Library, { readonly linksVersion: number; readonly rows: Uint8Array }>();
+
+function standsAlone(library: Library, song: LibrarySong): boolean {
+  const { recordings } = library;
+  let known = knownAlone.get(library);
+  if (known?.linksVersion !== recordings.linksVersion) {
+    known = { linksVersion: recordings.linksVersion, rows: new Uint8Array(song.columns.end) };
+    knownAlone.set(library, known);
+  }
+
+  if (known.rows[song.row] === 1) return true;
+  const isAlone = recordings.standsAlone(song);
+  known.rows[song.row] = Number(isAlone);
+  return isAlone;
 }
 
 /** Rules test few facts of each song in the library, so each is only looked up when it is read. */
@@ -68,7 +86,7 @@ class SongFacts implements Facts {
   }
 
   get #isAlone(): boolean {
-    return (this.#standsAlone ??= this.#sources.library.recordings.standsAlone(this.file));
+    return (this.#standsAlone ??= standsAlone(this.#sources.library, this.file));
   }
 
   get #recording(): SongId {
@@ -109,11 +127,12 @@ class SongFacts implements Facts {
   }
 
   get isAlbumStarred(): boolean {
-    return this.#sources.groups.stars.has(this.file.album?.of.id ?? '');
+    const album = this.file.listedAlbum;
+    return album !== undefined && this.#sources.isStarred(album);
   }
 
   get isArtistStarred(): boolean {
-    return this.file.artists.some(({ of }) => this.#sources.groups.stars.has(of.id));
+    return this.file.artists.some(({ of }) => this.#sources.isStarred(of));
   }
 
   get albumRating(): number {
@@ -139,17 +158,21 @@ class SongFacts implements Facts {
   }
 }
 
+const recordingOf = (library: Library, song: LibrarySong): SongId =>
+  standsAlone(library, song) ? song.id : library.recordings.idOf(song.id);
+
 /** Returns a function that gives the facts about a song that rules can test. */
 export function factsFor(library: Library, listening: Listening): (song: LibrarySong) => Facts {
   const totalOf = remembering(({ songs }: Album | Artist): Heard => {
     const total = { ...NEVER };
-    for (const recording of new Set(Array.from(songs, ({ id }) => library.recordings.idOf(id)))) {
+    for (const recording of new Set(Array.from(songs, (song) => recordingOf(library, song)))) {
       const times = listening.plays.get(recording) ?? [];
       total.plays += times.length;
       total.heardAt = Math.max(total.heardAt, times.at(-1) ?? 0);
     }
     return total;
   });
-  const sources = { ...listening, library, totalOf };
+  const isStarred = remembering(({ id }: Album | Artist) => listening.groups.stars.has(id));
+  const sources = { ...listening, library, totalOf, isStarred };
   return (song) => new SongFacts(song, sources);
 }

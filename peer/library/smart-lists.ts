@@ -6,6 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
 import { inTurns } from '../../lib/async/in-turns.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { expectGarbage } from '../../lib/system/heap-size.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -14,12 +15,11 @@ import { scopeOf } from './scope.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
-import type { Facts } from '../user-data/playlists/smart/fields.ts';
 import { dayOf } from '../user-data/playlists/smart/fits.ts';
 import type { GroupMarks, Listening } from './smart-facts.ts';
 import { findMatches, type Matches } from './smart-matches.ts';
+import { findPreview, type Preview } from './smart-preview.ts';
 import { isUsableInRules } from '../user-data/playlists/smart/renames.ts';
-import { RuleCounts } from '../user-data/playlists/smart/rule-counts.ts';
 import { decodeRules, type Rules } from '../user-data/playlists/smart/rules.ts';
 import { usesAny, usesTotals } from '../user-data/playlists/smart/sources.ts';
 
@@ -46,11 +46,10 @@ interface Result {
   readonly search?: { readonly library: WeakRef<Library>; readonly key: string; readonly matches: Matches };
 }
 
-/** Songs that some rules find now. */
-export interface Preview {
-  readonly songs: readonly SongId[];
-  readonly durationMs: Millis;
-  readonly counts: RuleCounts;
+export interface PreviewOptions {
+  /** How many of the songs to return. */
+  readonly shown: number;
+  readonly callerLimit?: LibraryScope | undefined;
 }
 
 export class SmartLists {
@@ -88,22 +87,16 @@ export class SmartLists {
   }
 
   /** Finds the songs of rules that nobody has saved, within the limits of both their owner and the caller. */
-  async preview(owner: Profile, rules: Rules, callerLimit?: LibraryScope): Promise<Preview> {
+  async preview(owner: Profile, rules: Rules, { shown, callerLimit }: PreviewOptions): Promise<Preview> {
     const { people } = this.#options;
     await people.settled();
     const scope = scopeOf(people, owner, callerLimit?.ids).listed;
     const now = this.#options.wall();
     const library = await this.#options.catalog.library();
 
-    const counts = new RuleCounts(rules, dayOf(now));
-    const lengths = new Map<SongId, Millis>();
-    const onSong = (facts: Facts): void => {
-      if (counts.look(facts)) lengths.set(facts.id, facts.file.durationMs);
-    };
-
+    expectGarbage();
     const listening = await listeningOf(people, owner, rules);
-    const { songs } = await inTurns(findMatches({ library, listening, rules, scope, now, seed: '' }, { onSong }));
-    return { songs, counts, durationMs: songs.reduce((sum, song) => sum + (lengths.get(song) ?? 0), 0) };
+    return inTurns(findPreview({ library, listening, rules, scope, now, seed: '' }, shown));
   }
 
   /** Includes the day, because a rule such as "not heard for 60 days" finds other songs tomorrow. */
@@ -144,7 +137,7 @@ export class SmartLists {
       const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;
 
       const listening = await listeningOf(people, owner, rules);
-      const matches = await inTurns(findMatches({ library, listening, rules, scope, now, seed: id }, { before }));
+      const matches = await inTurns(findMatches({ library, listening, rules, scope, now, seed: id }, before));
       this.#results.set(id, {
         ...basis,
         songs: matches.songs,

@@ -6,7 +6,6 @@ import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { changedRows as rowsWithOtherLibraries, type LibraryScope, within } from './libraries.ts';
 import { limitOf, type Moment, Selection } from '../user-data/playlists/smart/evaluate.ts';
-import type { Facts } from '../user-data/playlists/smart/fields.ts';
 import { differences, factsFor, type Listening } from './smart-facts.ts';
 import { remembering } from '../../lib/collections/remembering.ts';
 import type { Rules } from '../user-data/playlists/smart/rules.ts';
@@ -40,16 +39,12 @@ export interface Matches {
 
 type Tracks = Pick<Matches, 'rows' | 'shared'>;
 
-/** @param options.before the result for the same library, scope, rules and day
- *  @param options.onSong sees every song of the scope during a pass over the library */
-export function* findMatches(
-  search: Search,
-  { before, onSong }: { readonly before?: Matches | undefined; readonly onSong?: (facts: Facts) => void },
-): Steps<Matches> {
+/** @param before the result for the same library, scope, rules and day */
+export function* findMatches(search: Search, before?: Matches): Steps<Matches> {
   const { library, listening } = search;
   const state = { listening, version: library.version, linksVersion: library.recordings.linksVersion };
   const changed = before && changedRows(search, before);
-  const tracks = before && changed ? updated(search, before, changed) : yield* testAll(search, onSong);
+  const tracks = before && changed ? updated(search, before, changed) : yield* testAll(search);
   const songs = before && tracks.rows === before.rows ? before.songs : yield* songsOf(search, tracks);
   return { ...state, ...tracks, songs };
 }
@@ -98,31 +93,33 @@ function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): 
   return { rows, shared };
 }
 
+/** Visits each track of the scope. The views don't follow changes, so they must not be kept. */
+export function* visitingScope({ library, scope }: Search, visit: (track: LibrarySong) => void): Steps<void> {
+  let visited = 0;
+  let isInScope = within(library, scope).track;
+  for (const track of library.glanceAtTracks()) {
+    if (isInScope(track)) visit(track);
+    if (++visited % SONGS_PER_STEP !== 0) continue;
+    yield;
+    // The test of a scope is only valid until the library changes.
+    isInScope = within(library, scope).track;
+  }
+}
+
 /** Songs that change between two steps are put right by the next update. */
-function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks> {
-  const { library, listening, rules, scope } = search;
+function* testAll(search: Search): Steps<Tracks> {
+  const { library, listening, rules } = search;
   const selection = new Selection(rules, search);
   const factsOf = factsFor(library, listening);
 
   const found: number[] = [];
   const shared = new Map<number, SongId>();
-  const test = (song: LibrarySong): void => {
+  yield* visitingScope(search, (song) => {
     const facts = factsOf(song);
-    onSong?.(facts);
     if (!selection.fits(facts)) return;
     found[selection.add(facts)] = song.row;
     if (facts.sharedRecording) shared.set(song.row, facts.sharedRecording);
-  };
-
-  let tested = 0;
-  let isInScope = within(library, scope).track;
-  for (const song of library.songs) {
-    if (isInScope(song)) test(song);
-    if (++tested % SONGS_PER_STEP !== 0) continue;
-    yield;
-    // The test of a scope is only valid until the library changes.
-    isInScope = within(library, scope).track;
-  }
+  });
 
   // The selection sorts the indexes that `add` returned.
   const sortedIndexes = yield* selection.sorted();

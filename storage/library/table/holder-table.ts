@@ -114,11 +114,24 @@ export class HolderTable {
   originalsOf(audio: SongId, reissue: number | undefined): OriginalFile[] {
     const cells = this.#holdings;
     return this.#holdingRows(audio).flatMap((row) => {
-      const computer = this.#originOf(row);
-      const isOfEntry = cells.get(row, HOLDING.part) === 0 && cells.get(row, HOLDING.reissue) === (reissue ?? -1) + 1;
-      if (!isOfEntry || this.forgotten.includes(computer)) return [];
-      return { ...this.#fileAt(row, audio), computer, timesStored: cells.get(row, HOLDING.duplicates) + 1 };
+      if (!this.#isOriginal(row, reissue)) return [];
+      const timesStored = cells.get(row, HOLDING.duplicates) + 1;
+      return { ...this.#fileAt(row, audio), computer: this.#originOf(row), timesStored };
     });
+  }
+
+  /** How often the file of an audio's main entry is stored, if the audio has only one holding. This reads no id.
+   *  @param audioCell the first cell of the audio's id */
+  soleFileCount(audioCell: number): number | undefined {
+    const [row, other] = this.#byAudio.rowsWith(audioCell || 1, 2);
+    if (row === undefined || other !== undefined) return undefined;
+    return this.#isOriginal(row, undefined) ? this.#holdings.get(row, HOLDING.duplicates) + 1 : 0;
+  }
+
+  #isOriginal(row: number, reissue: number | undefined): boolean {
+    const cells = this.#holdings;
+    const isOfEntry = cells.get(row, HOLDING.part) === 0 && cells.get(row, HOLDING.reissue) === (reissue ?? -1) + 1;
+    return isOfEntry && !this.forgotten.includes(this.#originOf(row));
   }
 
   /** The names of all registers that describe this audio. */

@@ -85,7 +85,7 @@ t.test(
     t.same(await titles('unheard'), ['Second', 'Third'], 'a song that was heard makes room for another');
     const { profile } = me;
     const heard = decodeRules({ all: [{ field: 'plays', op: 'moreThan', value: 0 }] });
-    t.match(await (await peer.core.session()).smartLists.preview(profile, heard), {
+    t.match(await (await peer.core.session()).smartLists.preview(profile, heard, { shown: 6 }), {
       songs: [first],
       counts: { left: [1], fitting: 1, songs: 3 },
     });

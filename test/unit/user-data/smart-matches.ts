@@ -1,9 +1,11 @@
-// Smart playlists follow changes without another pass over the library.
+// Smart playlists follow changes without another pass over the library, and a preview agrees with its playlist.
+import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { inTurns } from '../../../lib/async/in-turns.ts';
 import type { Listening } from '../../../peer/library/smart-facts.ts';
 import { findMatches, type Matches } from '../../../peer/library/smart-matches.ts';
+import { findPreview } from '../../../peer/library/smart-preview.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
 import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
@@ -14,10 +16,11 @@ const RULES = [
   { all: [{ field: 'albumPlays', op: 'atLeast', value: 2 }], order: [{ by: 'artistPlays' }], limit: { songs: 9 } },
   { any: ['albumStarred', 'artistStarred'].map((field) => ({ field, op: 'is', value: true })) },
   { all: [{ field: 'year', op: 'is', value: 2001 }] },
+  { all: [{ field: 'files', op: 'is', value: 1 }], order: [{ by: 'title', descending: true }], limit: { songs: 20 } },
 ];
 
 for (const stored of RULES) {
-  t.test(`an updated playlist equals a new one: ${JSON.stringify(stored)}`, async (t) => {
+  t.test(`an updated playlist equals a new one and its preview: ${JSON.stringify(stored)}`, async (t) => {
     const random = seeded(t);
     const below = (count: number): number => Math.floor(random() * count);
     const library = emptyLibrary();
@@ -28,7 +31,9 @@ for (const stored of RULES) {
     let added = 0;
     const put = (number: number, title: string): void => {
       const tags = { title, artist: `Artist ${below(3)}`, album: `Album ${below(3)}`, year: 2000 + below(2) };
-      putFiles(library, audioNamed(`${number}`), [file(`${number}`, { ...tags, albumArtist: tags.artist })]);
+      putFiles(library, audioNamed(`${number}`), [
+        file(`${number}`, { ...tags, albumArtist: tags.artist, durationMs: 180_000 + number }),
+      ]);
     };
     const some = (): SongId => library.recordings.idOf(audioNamed(`${below(added)}`));
     const cheap = [
@@ -48,16 +53,24 @@ for (const stored of RULES) {
         if (song) listening = { ...listening, groups: { ...groups, stars } };
       },
     ];
+    const passes = t.capture(library, 'glanceAtTracks', library.glanceAtTracks);
     let before: Matches | undefined;
     const wrong: string[] = [];
     for (let step = 0; step < effort({ short: 200, long: 500 }); step++) {
       const change = changes[below(changes.length)] as (typeof cheap)[number];
       change();
       const search = { library, listening, rules, now: 1e12, seed: 'list' };
-      let passed = 0;
-      before = await inTurns(findMatches(search, { before, onSong: () => passed++ }));
-      if (before.songs.join() !== (await inTurns(findMatches(search, {}))).songs.join()) wrong.push(`songs at ${step}`);
-      if (step > 0 && cheap.includes(change) && passed > 0) wrong.push(`a whole pass at ${step}`);
+      passes();
+      before = await inTurns(findMatches(search, before));
+      if (passes().length > 0 && step > 0 && cheap.includes(change)) wrong.push(`a whole pass at ${step}`);
+      const { songs } = before;
+      if (songs.join() !== (await inTurns(findMatches(search))).songs.join()) wrong.push(`songs at ${step}`);
+
+      const shown = below(12);
+      const { counts, ...preview } = await inTurns(findPreview(search, shown));
+      const durationMs = songs.reduce((sum, id) => sum + library.song(id)!.durationMs, 0);
+      const expected = { total: songs.length, durationMs, songs: songs.slice(0, shown) };
+      if (!isDeepStrictEqual(preview, expected) || counts.fitting < songs.length) wrong.push(`preview at ${step}`);
     }
     t.strictSame(wrong, []);
     t.ok(before?.songs.length);

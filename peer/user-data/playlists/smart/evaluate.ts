@@ -26,39 +26,52 @@ export function limitOf({ limit }: Rules, found: number): number {
   return 'songs' in limit ? limit.songs : Math.max(1, Math.floor((found * limit.percent) / 100));
 }
 
+/** Songs whose numbers are below `end`. */
+export interface NumberedSongs {
+  readonly end: number;
+  readonly factsOf: (number: number) => Facts;
+}
+
 /** Tests and orders songs. It keeps only the sort keys of the songs that are added. */
 export class Selection {
   readonly fits: Test;
   readonly #columns: readonly Column[];
-  readonly #tieBreakers: string[] = [];
+  readonly #tieBreakers: string[];
+  readonly #factsOf: NumberedSongs['factsOf'] | undefined;
 
-  constructor(rules: Rules, moment: Moment) {
+  /** @param songs takes the place of `add`. A song's keys are then only made when a comparison needs them. */
+  constructor(rules: Rules, moment: Moment, songs?: NumberedSongs) {
+    this.#factsOf = songs?.factsOf;
+    this.#tieBreakers = new Array(songs?.end ?? 0);
     this.fits = testOf(rules, dayOf(moment.now));
     const orders = [...rules.order, ...followersOf(rules.order.at(-1) as Order)];
     this.#columns = orders.map(({ by, descending }) => ({
       keyOf: by === 'random' ? chanceOf(moment) : by === 'track' ? positionOf : sortKeyOf(fieldOf(by)),
       descending,
-      keys: [],
+      keys: new Array(songs?.end ?? 0),
+      compareTexts: comparingRuns(),
     }));
   }
 
   /** Returns the song's number, counting from 0. */
   add(facts: Facts): number {
     for (const { keys, keyOf } of this.#columns) keys.push(keyOf(facts));
-    // The track that stands for a recording sorts just before the recording's other tracks.
-    const { id, sharedRecording = id } = facts;
-    return this.#tieBreakers.push(sharedRecording === id ? id : sharedRecording + id) - 1;
+    return this.#tieBreakers.push(tieBreakerOf(facts)) - 1;
   }
 
   /** Compares two songs by their numbers. */
   compare(a: number, b: number): number {
-    for (const { keys, descending } of this.#columns) {
-      const x = keys[a] as SortKey;
-      const y = keys[b] as SortKey;
-      const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
+    const factsOf = this.#factsOf as NumberedSongs['factsOf'];
+    for (const { keys, keyOf, descending, compareTexts } of this.#columns) {
+      const x = (keys[a] ??= keyOf(factsOf(a)));
+      const y = (keys[b] ??= keyOf(factsOf(b)));
+      const order = typeof x === 'string' ? compareTexts(x, y as string) : x - (y as number);
       if (order) return descending ? -order : order;
     }
-    return (this.#tieBreakers[a] as string) < (this.#tieBreakers[b] as string) ? -1 : 1;
+
+    const x = (this.#tieBreakers[a] ??= tieBreakerOf(factsOf(a)));
+    const y = (this.#tieBreakers[b] ??= tieBreakerOf(factsOf(b)));
+    return x < y ? -1 : 1;
   }
 
   /** The numbers of all added songs, in order. */
@@ -67,11 +80,25 @@ export class Selection {
   }
 }
 
+/** The track that stands for a recording sorts just before the recording's other tracks. */
+const tieBreakerOf = ({ id, sharedRecording = id }: Facts): string =>
+  sharedRecording === id ? id : sharedRecording + id;
+
 /** Sort keys of all songs that fit, for one field. */
 interface Column {
   readonly keyOf: (facts: Facts) => SortKey;
   readonly descending: boolean;
   readonly keys: SortKey[];
+  readonly compareTexts: typeof compareSortTexts;
+}
+
+/** Neighbouring songs mostly share their artist and album, so the same two texts are often compared again at once. */
+function comparingRuns(): typeof compareSortTexts {
+  let last = { a: '', b: '', order: 0 };
+  return (a, b) => {
+    if (a !== last.a || b !== last.b) last = { a, b, order: compareSortTexts(a, b) };
+    return last.order;
+  };
 }
 
 /** Fields that are added to an order: an artist's songs are sorted by album, and an album's songs by track. */
@@ -91,7 +118,8 @@ const positionOf = ({ file }: Facts): number => file.position ?? file.tags.track
 function sortKeyOf(field: Field): (facts: Facts) => SortKey {
   if (field.kind === 'text' || field.kind === 'playlist') {
     const sorted = remembering((text) => sortText(text));
-    return (facts) => sorted(field.of(facts)[0] ?? '');
+    const firstOf = (field.kind === 'text' && field.first) || ((facts: Facts) => field.of(facts)[0] ?? '');
+    return (facts) => sorted(firstOf(facts));
   }
   // NaN cannot be sorted
   return (facts) => Number(field.of(facts)) || 0;

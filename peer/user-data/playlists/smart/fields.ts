@@ -26,6 +26,10 @@ export interface Facts extends Heard {
   readonly file: Pick<
     Row,
     | 'tags'
+    | 'title'
+    | 'credit'
+    | 'year'
+    | 'genreTags'
     | 'albumTags'
     | 'furtherDetails'
     | 'format'
@@ -71,6 +75,8 @@ interface TextField extends Common {
   readonly kind: 'text';
   /** All texts of the field. A rule holds if one of them fits. Orders use the first. */
   readonly of: (song: Facts) => readonly string[];
+  /** The first text, if it is much quicker to get alone. */
+  readonly first?: (song: Facts) => string;
 }
 
 interface NumberField extends Common {
@@ -108,6 +114,7 @@ interface LibraryField extends Common {
 export type Field = TextField | NumberField | DateField | FlagField | PlaylistField | LibraryField;
 
 const tags = ({ file }: Facts): Tags => file.tags;
+const artist = ({ file }: Facts): string => file.credit.text;
 const details = ({ file }: Facts): FileDetails => file.furtherDetails;
 const ids = (song: Facts): FileDetails['musicBrainz'] => details(song).musicBrainz;
 const sort = (song: Facts): FileDetails['sort'] => details(song).sort;
@@ -122,10 +129,10 @@ function albumArtists(song: Facts): readonly string[] {
   return [albumArtist || (compilation ? VARIOUS_ARTISTS : withoutGuests(artist)), ...each];
 }
 
-function genres(song: Facts): readonly string[] {
-  const { genre } = tags(song);
-  return genre.concat(...genre.map(broaderGenres));
-}
+const withBroaderGenres = new WeakMap<readonly string[], readonly string[]>();
+const addBroaderGenres = (own: readonly string[]): readonly string[] => own.concat(...own.map(broaderGenres));
+const genres = ({ file }: Facts): readonly string[] =>
+  withBroaderGenres.getOrInsertComputed(file.genreTags, addBroaderGenres);
 
 const isExplicit = ({ file }: Facts): boolean => file.isExplicit === true;
 
@@ -138,12 +145,13 @@ function tagPaths(song: Facts): readonly string[] {
 }
 
 export const FIELDS = {
-  title: { kind: 'text', words: 'title', of: (song) => [tags(song).title] },
+  title: { kind: 'text', words: 'title', of: ({ file }) => [file.title] },
   artist: {
     kind: 'text',
     words: 'artist',
     optional: true,
-    of: (song) => [tags(song).artist, withoutGuests(tags(song).artist), ...details(song).artists],
+    of: (song) => [artist(song), withoutGuests(artist(song)), ...details(song).artists],
+    first: artist,
   },
   albumArtist: { kind: 'text', words: 'album artist', optional: true, of: albumArtists },
   album: {
@@ -180,7 +188,7 @@ export const FIELDS = {
   artistId: { kind: 'text', words: 'artist id', optional: true, of: (song) => ids(song).artists },
   albumArtistId: { kind: 'text', words: 'album artist id', optional: true, of: (song) => ids(song).albumArtists },
 
-  year: { kind: 'number', words: 'year', zeroIsUnknown: true, of: (song) => tags(song).year },
+  year: { kind: 'number', words: 'year', zeroIsUnknown: true, of: ({ file }) => file.year },
   bpm: { kind: 'number', words: 'bpm', also: 'tempo', optional: true, of: (song) => details(song).bpm || NaN },
   track: { kind: 'number', words: 'track', zeroIsUnknown: true, of: (song) => tags(song).track },
   disc: { kind: 'number', words: 'disc', zeroIsUnknown: true, of: (song) => tags(song).disc },

@@ -41,6 +41,6 @@ appTest('late names appear without moving the songs', async (t, watch) => {
   const again = page.waitForResponse(/names=ifReady/);
   await asMachine(peer, '/api/folders/library', { path: `${where.music}/Ada`, name: 'Calm' });
   await (await again).finished();
-  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))');
   t.strictSame([await song.boundingBox(), await folder.boundingBox()], [place, folderPlace]);
 });

@@ -1,97 +1,98 @@
-// Measures the CPU time that a music app's sync and browsing cost the server, beside Supysonic on the same files.
-// Neither server has any likes or plays. Needs Linux, and Debian's `supysonic` and `python3-waitress` for the comparison.
-//   node bench/music-apps.ts
-import { mkdtempSync, rmSync } from 'node:fs';
+// Measures the CPU time that music apps cost the server, beside mStream on the same files: on the computer that has the
+// music, and on one that has copies. Nobody has any likes or plays. Needs ffmpeg and the lab, and npm on its first run.
+//   node bench/music-apps.ts [--songs 20000]
+import { MSTREAM_VERSION } from './music-apps/install-mstream.ts'; // first: it needs the internet
+import { skip } from '../test/lab/world.ts'; // second: it runs this file again in a world of its own
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { browse, type Server, syncByAlbum, syncBySearch } from './music-apps/sessions.ts';
-import { supysonicVersion, withSupysonic } from './music-apps/supysonic.ts';
+import { parseArgs } from 'node:util';
+import { NO_COPIES } from '../test/lab/peers.ts';
+import { until } from '../test/lab/until.ts';
+import { writeFullSizeAlbums } from './music-apps/full-size-albums.ts';
+import { startMstream } from './music-apps/mstream.ts';
+import { findAlbums, type Server, streamAlbum, syncBySearch } from './music-apps/sessions.ts';
+import { browsing, byTurns, type Contender, costOfWork, PLAYING, STREAMING, type Work } from './music-apps/turns.ts';
 import { startProgram } from './program.ts';
 import { mebibytes, printHeader, printResult, time } from './rows.ts';
 import { analyseInstantly } from './scale/analysis.ts';
-import { costOfOne, untilQuiet } from './scale/cost.ts';
+import { untilQuiet } from './scale/cost.ts';
 import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
 import { appOf } from './scale/requests.ts';
-import { privateMiB } from './scale/usage.ts';
+import { cpuMs, privateMiB } from './scale/usage.ts';
 
-const SONGS = 2_400;
+if (skip) throw new Error(`mStream is only run in the lab, and ${skip}`);
+execFileSync('ip', ['link', 'set', 'lo', 'up']);
+
 const NETWORK = 'bench-music-apps';
-/** The figures are the mean of these, including the first round after the server's start. */
-const ROUNDS = 2;
+const { values } = parseArgs({ options: { songs: { type: 'string', default: '20000' } } });
 
-function expectAll(songs: number): void {
-  if (songs !== SONGS) throw new Error(`a sync got ${songs} of ${SONGS} songs`);
+async function startPeer(music: string, data: string): Promise<Server & AsyncDisposable> {
+  const peer = await startProgram([music, '--data', data, '--network', NETWORK, ...NO_COPIES]);
+  await peer.event('scanned');
+  const app = await appOf(peer.http);
+  return {
+    child: peer.child,
+    urlOf: (name, parameters) => peer.http + app(name, parameters),
+    [Symbol.asyncDispose]: peer.stop,
+  };
 }
 
-const SESSIONS: Readonly<Record<string, (server: Server) => Promise<void>>> = {
-  'a sync by `search3`, in pages of 500': (server) => syncBySearch(server).then(expectAll),
-  'a sync album by album': (server) => syncByAlbum(server).then(expectAll),
-  'browsing, 72 calls': browse,
-};
-
-interface Figures {
-  /** By session. */
-  readonly cpuMs: ReadonlyMap<string, number>;
-  readonly memoryMiB: number;
+function print(name: string, [ours = 0, theirs = 0]: readonly number[], format = time): void {
+  printResult(name, format(ours), `mStream: ${format(theirs)}, ${(theirs / ours).toFixed(2)} times as much`);
 }
 
-async function measure(server: Server): Promise<Figures> {
+async function compare(servers: readonly Contender[], works: readonly Work[], where = ''): Promise<void> {
+  for (const work of works) print(`CPU time of ${work.name}${where}`, await byTurns(servers, work));
+}
+
+using root = mkdtempDisposableSync(join(tmpdir(), 'bench-music-apps-'));
+const music = join(root.path, 'music');
+const data = join(root.path, 'data');
+const smallSongs = writeMusic(music, { count: Number(values.songs), soundBytes: SMALL_BYTES }).length;
+const albums = await writeFullSizeAlbums(music);
+const songs = smallSongs + albums.flatMap((album) => album.songs).length;
+
+async function whenReady(server: Server): Promise<Contender> {
+  const contender = { ...server, albums: await findAlbums(server, albums) };
   await untilQuiet(server.child);
-
-  const cpuMs = new Map<string, number>();
-  for (let round = 0; round < ROUNDS; round++) {
-    for (const [name, session] of Object.entries(SESSIONS)) {
-      const ms = await costOfOne(server.child, () => session(server));
-      cpuMs.set(name, (cpuMs.get(name) ?? 0) + ms / ROUNDS);
-    }
-  }
-  return { cpuMs, memoryMiB: privateMiB(server.child) };
+  return contender;
 }
 
-async function withPeer<T>(music: string, data: string, work: (server: Server) => Promise<T>): Promise<T> {
-  const peer = await startProgram([music, '--data', data, '--network', NETWORK]);
-  try {
-    await peer.event('scanned');
-    const app = await appOf(peer.http);
-    return await work({ child: peer.child, urlOf: (name, parameters) => peer.http + app(name, parameters) });
-  } finally {
-    await peer.stop();
-  }
+/** Both servers scan in an earlier process than the one that answers. */
+async function compareScans(): Promise<void> {
+  await using peer = await startPeer(music, data);
+  const ourMs = cpuMs(peer.child);
+  await using mstream = await startMstream(join(root.path, 'mstream'));
+  await mstream.scan(music);
+  print('CPU time of the first start and scan', [ourMs, cpuMs(mstream.child)]);
 }
 
-function print(ours: Figures, theirs: Figures | undefined): void {
-  printHeader();
-  for (const [name, ms] of ours.cpuMs) {
-    const theirMs = theirs?.cpuMs.get(name);
-    const baseline = theirMs && `Supysonic: ${time(theirMs)}, ${(theirMs / ms).toFixed(1)} times as much`;
-    printResult(`CPU time of ${name}`, time(ms), baseline || '');
-  }
-  printResult(
-    'memory afterwards',
-    mebibytes(ours.memoryMiB),
-    theirs ? `Supysonic: ${mebibytes(theirs.memoryMiB)}` : '',
-  );
-}
+const coverKB = Math.round(albums[0]!.cover.byteLength / 1_000);
+console.log(`${songs} songs and covers of ${coverKB} kB, beside mStream ${MSTREAM_VERSION}\n`);
+printHeader();
+await compareScans();
+await analyseInstantly(data, { network: NETWORK, files: songs });
 
-const root = mkdtempSync(join(tmpdir(), 'bench-music-apps-'));
-try {
-  const music = join(root, 'music');
-  const data = join(root, 'data');
-  writeMusic(music, { count: SONGS, soundBytes: SMALL_BYTES });
+await using peer = await startPeer(music, data);
+await using mstream = await startMstream(join(root.path, 'mstream'));
+const [ours, theirs] = await Promise.all([whenReady(peer), whenReady(mstream)]);
+const memory = (): number[] => [ours, theirs].map(({ child }) => privateMiB(child));
+print('memory after a restart', memory(), mebibytes);
+await compare([ours, theirs], [...PLAYING, ...browsing(songs)]);
+print('memory afterwards', memory(), mebibytes);
 
-  // Both servers scan in an earlier process than the one that is measured.
-  await withPeer(music, data, async () => undefined);
-  await analyseInstantly(data, { network: NETWORK, files: SONGS });
-  const ours = await withPeer(music, data, measure);
-
-  const version = supysonicVersion();
-  const theirs = version ? await withSupysonic({ folder: join(root, 'supysonic'), music }, measure) : undefined;
-  console.log(
-    version
-      ? `${SONGS} songs, beside Supysonic ${version}\n`
-      : 'Supysonic is not installed, so there is no comparison (Debian: apt-get install supysonic python3-waitress)\n',
-  );
-  print(ours, theirs);
-} finally {
-  rmSync(root, { recursive: true, force: true });
-}
+const noMusic = join(root.path, 'no-music');
+mkdirSync(noMusic);
+await using otherPeer = await startPeer(noMusic, join(root.path, 'other-data'));
+await until(
+  'the other computer knows all songs',
+  () => syncBySearch(otherPeer),
+  (known) => known === songs,
+);
+const other = await whenReady(otherPeer);
+printResult('CPU time of streaming 1 GB while fetching and storing it', time(await costOfWork(other, STREAMING)), '');
+// A cover is only stored with a song.
+for (const album of other.albums) await streamAlbum(other, album);
+await compare([other, theirs], PLAYING, ', from copies');

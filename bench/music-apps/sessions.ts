@@ -1,11 +1,15 @@
-// What a music app asks of a Subsonic server when it syncs the library, and when somebody browses it.
-import { downloadJson } from '../scale/cost.ts';
+// What a music app asks of a Subsonic server when it syncs, browses and plays. Every answer is checked.
+import assert from 'node:assert/strict';
+import { get } from 'node:http';
+import { crc32 } from 'node:zlib';
+import { download, downloadJson } from '../scale/cost.ts';
 import type { AppPath } from '../scale/requests.ts';
-import { searchWords, songAt } from '../scale/songs.ts';
+import { searchWords } from '../scale/songs.ts';
 import type { Measured } from '../scale/usage.ts';
+import type { FullSizeAlbum } from './full-size-albums.ts';
 
 const PAGE = 500;
-const BROWSED = 20;
+const NEWEST = 50;
 
 export interface Server {
   readonly child: Measured;
@@ -14,7 +18,9 @@ export interface Server {
 
 interface Item {
   readonly id: string;
-  readonly artistId: string;
+  readonly name: string;
+  readonly title: string;
+  readonly coverArt: string;
 }
 
 interface Response {
@@ -49,32 +55,60 @@ export async function syncBySearch(server: Server): Promise<number> {
   return new Set(songs.map(({ id }) => id)).size;
 }
 
-/** @returns how many songs it got */
-export async function syncByAlbum(server: Server): Promise<number> {
+/** @returns how many songs it found */
+export async function search(server: Server, index: number): Promise<number> {
+  return (await call(server, 'search3', { query: searchWords(index) })).searchResult3?.song?.length ?? 0;
+}
+
+export async function listNewest(server: Server): Promise<void> {
+  const { albumList2 } = await call(server, 'getAlbumList2', { type: 'newest', size: NEWEST });
+  assert.equal(albumList2?.album?.length, NEWEST);
+}
+
+/** An album, with the ids that one server has given it. */
+export interface ServedAlbum extends FullSizeAlbum {
+  readonly id: string;
+  readonly coverArt: string;
+  readonly songIds: readonly string[];
+}
+
+export async function findAlbums(server: Server, albums: readonly FullSizeAlbum[]): Promise<ServedAlbum[]> {
   const list = { type: 'alphabeticalByName', size: PAGE };
-  const albums = await allPages(
+  const listed = await allPages(
     async (offset) => (await call(server, 'getAlbumList2', { ...list, offset })).albumList2?.album,
   );
 
-  let songs = 0;
-  for (const { id } of albums) songs += (await call(server, 'getAlbum', { id })).album?.song?.length ?? 0;
-  return songs;
-}
-
-/** Opens an app's lists, and then twenty times an album, its artist and a search. */
-export async function browse(server: Server): Promise<void> {
-  const [genre = ''] = songAt(0).tags.genre;
-  for (const name of ['getArtists', 'getGenres', 'getPlaylists', 'getStarred2']) await call(server, name);
-  for (const type of ['newest', 'random', 'frequent', 'recent', 'alphabeticalByArtist'])
-    await call(server, 'getAlbumList2', { type, size: 50 });
-  await call(server, 'getRandomSongs', { size: 50 });
-  await call(server, 'getSongsByGenre', { genre, count: 50 });
-
-  const { albumList2 } = await call(server, 'getAlbumList2', { type: 'alphabeticalByName', size: BROWSED });
-  if (albumList2?.album?.length !== BROWSED) throw new Error('the server lists too few albums');
-  for (const [i, { id, artistId }] of albumList2.album.entries()) {
-    await call(server, 'getAlbum', { id });
-    await call(server, 'getArtist', { id: artistId });
-    await call(server, 'search3', { query: searchWords(i) });
+  const served: ServedAlbum[] = [];
+  for (const album of albums) {
+    const { id, coverArt } = listed.find(({ name }) => name === album.name) ?? assert.fail(`${album.name} is missing`);
+    const songs = (await call(server, 'getAlbum', { id })).album?.song ?? [];
+    served.push({ ...album, id, coverArt, songIds: songs.map((song) => song.id) });
   }
+  return served;
 }
+
+export async function openAlbum(server: Server, { id, songs }: ServedAlbum): Promise<void> {
+  const { album } = await call(server, 'getAlbum', { id });
+  assert.deepEqual(
+    album?.song?.map(({ title }) => title),
+    songs.map(({ title }) => title),
+  );
+}
+
+export async function showCover({ urlOf }: Server, { coverArt, cover }: ServedAlbum): Promise<void> {
+  assert(cover.equals(await download(urlOf('getCoverArt', { id: coverArt }))), 'the cover is not the original');
+}
+
+export async function streamAlbum({ urlOf }: Server, { songIds, songs }: ServedAlbum): Promise<void> {
+  for (const [i, { checksum }] of songs.entries())
+    assert.equal(await checksumAt(urlOf('stream', { id: songIds[i]!, format: 'raw' })), checksum);
+}
+
+const checksumAt = (url: string): Promise<number> =>
+  new Promise((resolve, reject) => {
+    get(url, (response) => {
+      let checksum = 0;
+      response.on('data', (chunk: Buffer) => (checksum = crc32(chunk, checksum)));
+      response.on('end', () => resolve(checksum)).on('error', reject);
+    }).on('error', reject);
+  });

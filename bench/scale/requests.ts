@@ -4,7 +4,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { download, downloadJson } from './cost.ts';
 import { searchWords, songAt } from './songs.ts';
 
-const PERSON = 'anna';
+export const PERSON = 'anna';
 const SAMPLES = 300;
 const DAY_MS = 24 * 60 * 60_000;
 
@@ -13,6 +13,11 @@ export type AppPath = (name: string, parameters?: Readonly<Record<string, string
 /** Logs in with a salted token, as most apps do. */
 export async function appOf(http: string): Promise<AppPath> {
   const { appPassword } = (await downloadJson<StatusJson>(`${http}/api/status`)).network;
+  return appWith(appPassword!);
+}
+
+/** Logs in with a new token for each call, as apps do. */
+export function appWith(appPassword: string): AppPath {
   let calls = 0;
   return (name, parameters = {}) => {
     const salt = `salt${calls++}`;

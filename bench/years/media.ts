@@ -16,7 +16,7 @@ async function ffmpeg(args: readonly string[]): Promise<Buffer> {
 }
 
 /** Coarse noise survives scaling down, as a picture's subject does, and fine noise is the grain of a scan. */
-function picture(side: number): Promise<Buffer> {
+export function picture(side: number): Promise<Buffer> {
   const coarse = 'color=gray:s=160x160,format=yuv444p,noise=alls=70:all_seed=1';
   const source = `${coarse},scale=${side}:${side}:flags=bicubic,noise=c0s=8`;
   return ffmpeg(['-f', 'lavfi', '-i', source, ...'-frames:v 1 -pix_fmt yuvj420p -q:v 2 -f mjpeg pipe:1'.split(' ')]);

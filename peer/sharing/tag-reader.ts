@@ -2,8 +2,11 @@
 // usually in the file's edges, which are the bytes before and after the audio.
 import { PeerError } from '../../lib/errors.ts';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
+import { isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { type SurroundingTags, surroundingTags } from '../../storage/scanner/tags/surrounding-tags.ts';
+import { picturesIn } from '../../storage/scanner/tags/details.ts';
+import { likelyPictures } from '../../storage/scanner/tags/likely-pictures.ts';
+import { type FileEdges, type SurroundingTags, surroundingTags } from '../../storage/scanner/tags/surrounding-tags.ts';
 import type { EdgeReader } from './edge-reader.ts';
 import type { PayloadReader } from './payload-reader.ts';
 
@@ -13,6 +16,13 @@ const ASF_HEADER = Buffer.from('3026b2758e66cf11', 'hex');
 const ASF_HEADER_BYTES_AT = 16;
 /** This much is read of any other file whose tags are within its audio, such as an MP4 that was recorded in pieces. */
 const HEAD_BYTES = 1024 * 1024;
+
+const hasNoEdges = (file: FileDescription): boolean => file.prefixBytes + file.suffixBytes === 0;
+
+function parse(file: FileDescription, edges: FileEdges): Promise<SurroundingTags> {
+  const headBytes = hasNoEdges(file) ? edges.prefix.byteLength : 0;
+  return surroundingTags({ suffix: file.suffix, payloadBytes: file.payloadBytes - headBytes }, edges);
+}
 
 export class TagReader {
   readonly #edges: Pick<EdgeReader, 'read'>;
@@ -31,18 +41,25 @@ export class TagReader {
 
   /** @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
   async read(file: FileDescription, signal: AbortSignal): Promise<SurroundingTags> {
-    if (file.prefixBytes + file.suffixBytes === 0) {
-      const prefix = await this.#head(file, signal);
-      return surroundingTags(
-        { suffix: file.suffix, payloadBytes: file.payloadBytes - prefix.byteLength },
-        { prefix, suffix: new Uint8Array() },
-      );
-    }
+    return parse(file, await this.#edgesOf(file, signal));
+  }
+
+  /** Finds one of the pictures in a file's tags by its id, which is a hash of its bytes. @throws PeerError as `read` */
+  async picture(id: string, file: FileDescription, signal: AbortSignal): Promise<Uint8Array | undefined> {
+    const edges = await this.#edgesOf(file, signal);
+    const isWanted = (picture: Uint8Array): boolean => isCompanion(id, picture);
+    const likely = likelyPictures(edges.prefix).find(isWanted);
+    return likely ?? picturesIn((await parse(file, edges)).parsed).find(({ data }) => isWanted(data))?.data;
+  }
+
+  async #edgesOf(file: FileDescription, signal: AbortSignal): Promise<FileEdges> {
+    if (hasNoEdges(file)) return { prefix: await this.#head(file, signal), suffix: new Uint8Array() };
+
     const [prefix, suffix] = await Promise.all([
       this.#edges.read(file, 'prefix', { signal }),
       this.#edges.read(file, 'suffix', { signal }),
     ]);
-    return surroundingTags(file, { prefix, suffix });
+    return { prefix, suffix };
   }
 
   async #head({ payload, payloadBytes }: FileDescription, signal: AbortSignal): Promise<Uint8Array> {

@@ -80,6 +80,8 @@ export const PIECE_BYTES_MAX = 128 * KiB;
 export const PIECES_IN_FLIGHT_MAX = 4;
 /** Chunks asked for or waiting in memory in front of one reader: 2 MiB, whatever its consumer does. */
 export const READ_AHEAD_CHUNKS = 32;
+/** Chunks that are read from a disk at once for a fast listener. Two such runs stay within `READ_AHEAD_CHUNKS`. */
+export const RUN_CHUNKS_MAX = 8;
 /** Chunks that may wait for the cache's disk: 4 MiB. Beyond it a chunk is not cached, because playing must not wait
  *  for a disk. */
 export const CACHE_WRITES_MAX = 64;

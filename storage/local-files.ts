@@ -3,15 +3,16 @@
 // sets the time back) is caught by the hash of the chunk or edge. Either way it is reported for another scan, and the next file with the
 // same payload is tried.
 import { LRUCache } from 'lru-cache';
-import { chunkLength, HASH_BYTES, isChunk, verifyManifest } from '../lib/music/content.ts';
+import { chunkLength, HASH_BYTES, isChunk, sha256, verifyManifest } from '../lib/music/content.ts';
 import { PeerError } from '../lib/errors.ts';
 import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';
 import { pathOnDisk } from '../lib/system/path-bytes.ts';
 import { EdgePieces } from './edge-pieces.ts';
+import { readRun } from './files/chunk-runs.ts';
 import { diskAway, firstToRead, diskSource, type Race } from './files/first-to-read.ts';
 import { open } from './gate/fs.ts';
-import { type OpenFiles, readAt } from './open-files.ts';
+import { type OpenFiles, readInto } from './open-files.ts';
 import { isDiskToBlame } from './files/read-failure.ts';
 import { isReadError } from './files/verify-original.ts';
 
@@ -43,7 +44,7 @@ export type FileChange = 'read-error' | 'seen' | 'unseen' | 'away';
 /** The bytes of a file before its payload, or after it. */
 export type Edge = 'prefix' | 'suffix';
 
-export interface LocalSongs extends Pick<LocalFiles, 'read' | 'readBatch' | 'readEdge' | 'readUnverified'> {
+export interface LocalSongs extends Pick<LocalFiles, 'read' | 'readBatch' | 'readEdge' | 'readUnverified' | 'readWholeEdge'> {
   manifestOf(payload: PayloadId, race?: Race): Promise<Uint8Array | null>;
 }
 
@@ -74,15 +75,20 @@ export class LocalFiles {
   }
 
   /**
+   * @param count with more than one, it may return a run of up to so many chunks (chunk-runs.ts)
    * @returns the verified chunk, or null when none of the files has that payload
    * @throws PeerError FILE_CHANGED when files should have it and none does any more, UNREADABLE when a disk is away
    */
-  async read(payload: PayloadId, index: number, race?: Race): Promise<Uint8Array | null> {
+  async read(payload: PayloadId, index: number, race?: Race, count = 1): Promise<Uint8Array | null> {
     const manifest = await this.manifestOf(payload);
     if (manifest === null || index * HASH_BYTES >= manifest.byteLength) return null;
     return this.#fromAny(await this.#index.pathsOf(payload), race, async (file) => {
-      const length = chunkLength(file.payloadBytes, index);
-      const chunk = await this.#readFrom(file, file.prefixBytes + index * CHUNK_BYTES, length);
+      const position = file.prefixBytes + index * CHUNK_BYTES;
+      const bytes = chunkLength(file.payloadBytes, index, count);
+      const run = count > 1 && (await readRun({ manifest, index, bytes }, (into) => this.#fill(file, position, into)));
+      if (run) return run;
+
+      const chunk = await this.#readFrom(file, position, chunkLength(file.payloadBytes, index));
       return isChunk(manifest, index, chunk) ? chunk : null;
     });
   }
@@ -112,10 +118,18 @@ export class LocalFiles {
    */
   async readEdge(file: FileId, edge: Edge, offset: number, race?: Race): Promise<Uint8Array | null> {
     return this.#fromAny(await this.#index.pathsOfFile(file), race, (stored) => {
-      const start = edge === 'prefix' ? 0 : stored.prefixBytes + stored.payloadBytes;
-      const bytes = edge === 'prefix' ? stored.prefixBytes : stored.suffixBytes;
+      const { start, bytes } = placeOf(stored, edge);
       const read = (at: number, length: number): Promise<Buffer> => this.#readFrom(stored, start + at, length);
       return this.#edges.read({ key: `${edge}/${versionOf(stored)}`, bytes, hash: stored.edgeHashes[edge], read }, offset);
+    });
+  }
+
+  /** Like `readEdge`, for all of an edge. @param hash the SHA-256 that the file's id covers */
+  async readWholeEdge(file: FileId, edge: Edge, hash: Uint8Array, race?: Race): Promise<Uint8Array | null> {
+    return this.#fromAny(await this.#index.pathsOfFile(file), race, async (stored) => {
+      const { start, bytes } = placeOf(stored, edge);
+      const whole = await this.#readFrom(stored, start, bytes);
+      return sha256(whole).equals(hash) ? whole : null;
     });
   }
 
@@ -144,6 +158,10 @@ export class LocalFiles {
   }
 
   #readFrom(file: StoredFile, position: number, length: number): Promise<Buffer> {
+    return this.#fill(file, position, Buffer.allocUnsafe(length));
+  }
+
+  #fill(file: StoredFile, position: number, into: Buffer): Promise<Buffer> {
     const openUnchanged = async () => {
       const handle = await open(pathOnDisk(file.path), 'r');
       try {
@@ -155,9 +173,14 @@ export class LocalFiles {
         throw error;
       }
     };
-    return this.#files.use(versionOf(file), openUnchanged, (handle) => readAt(handle, position, length));
+    return this.#files.use(versionOf(file), openUnchanged, (handle) => readInto(handle, position, into));
   }
 }
+
+const placeOf = (file: StoredFile, edge: Edge): { readonly start: number; readonly bytes: number } =>
+  edge === 'prefix'
+    ? { start: 0, bytes: file.prefixBytes }
+    : { start: file.prefixBytes + file.payloadBytes, bytes: file.suffixBytes };
 
 /** So that a file scanned anew is not read through the handle of its predecessor, or taken for what that was. */
 const versionOf = ({ path, mtimeMs, sizeBytes, inode }: StoredFile): string =>

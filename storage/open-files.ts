@@ -8,6 +8,8 @@ import type { FileHandle } from './gate/fs.ts';
 
 /** Longer than the pause between a player's requests; shorter than a person waits for "the disk is in use" to go away. */
 const IDLE_MS: Millis = 10_000;
+/** Long reads are split, so that each call meets its gate's deadline even over a slow connection. */
+const READ_BYTES_MAX = 1024 * 1024;
 
 interface Slot {
   readonly handle: Promise<FileHandle>;
@@ -82,11 +84,15 @@ export class OpenFiles {
 }
 
 /** Exactly `length` bytes from `position`, or fewer where the file ends. */
-export async function readAt(handle: FileHandle, position: number, length: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafe(length);
+export const readAt = (handle: FileHandle, position: number, length: number): Promise<Buffer> =>
+  readInto(handle, position, Buffer.allocUnsafe(length));
+
+/** Like `readAt`, into a given buffer. @returns the part that was filled */
+export async function readInto(handle: FileHandle, position: number, bytes: Buffer): Promise<Buffer> {
   let filled = 0;
-  while (filled < length) {
-    const { bytesRead } = await handle.read(bytes, filled, length - filled, position + filled);
+  while (filled < bytes.byteLength) {
+    const length = Math.min(READ_BYTES_MAX, bytes.byteLength - filled);
+    const { bytesRead } = await handle.read(bytes, filled, length, position + filled);
     if (bytesRead === 0) break;
     filled += bytesRead;
   }

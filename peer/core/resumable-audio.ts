@@ -38,17 +38,17 @@ export async function resumableAudio(host: Host, id: SongId, options: AudioOptio
 
   return {
     ...source,
-    async *read(start, end, signal) {
+    async *read(start, end, signal, how) {
       let at = start;
       try {
-        for await (const part of source.read(start, end, signal)) {
+        for await (const part of source.read(start, end, signal, how)) {
           at += part.byteLength;
           yield part;
         }
       } catch (error) {
         const rest = await reopen(at, signal);
         if (!rest) throw error;
-        yield* rest.read(at, end, signal);
+        yield* rest.read(at, end, signal, how);
       }
     },
   };

@@ -1,8 +1,8 @@
 // Sends audio to a player: only the range that it asked for, only as fast as it reads, and only until it disconnects.
-import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { PeerError } from '../../lib/errors.ts';
+import { unlessAborted } from '../sharing/waiting.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
 import type { StreamRequest } from '../streaming/chosen-encodings.ts';
 import { addressOf } from './auth/origins.ts';
@@ -74,7 +74,7 @@ export async function sendAudio(request: FastifyRequest, reply: FastifyReply, so
     raw.end();
     return reply;
   }
-  const iterator = source.read(start, end, gone)[Symbol.asyncIterator]();
+  const iterator = source.read(start, end, gone, { isBorrowed: true })[Symbol.asyncIterator]();
   let first: IteratorResult<Uint8Array>;
   try {
     // Read the first bytes before sending the header. If all providers are gone, the client gets an error and no broken file.
@@ -94,6 +94,10 @@ export async function sendAudio(request: FastifyRequest, reply: FastifyReply, so
   return reply;
 }
 
+/** Resolves once the system has taken the bytes, so that their memory may be used again. */
+const written = (raw: ServerResponse, bytes: Uint8Array): Promise<void> =>
+  new Promise((resolve, reject) => raw.write(bytes, (error) => (error ? reject(error) : resolve())));
+
 async function pump(
   first: IteratorResult<Uint8Array>,
   iterator: AsyncIterator<Uint8Array>,
@@ -105,7 +109,7 @@ async function pump(
     for (let item = first; !item.done && !gone.aborted; item = await iterator.next()) {
       left -= item.value.byteLength;
       if (left < 0) throw new PeerError('FILE_CHANGED', 'the file has more bytes than expected');
-      if (!raw.write(item.value)) await once(raw, 'drain', { signal: gone });
+      await unlessAborted(written(raw, item.value), gone);
       if (left === 0) break;
     }
   } finally {

@@ -96,11 +96,12 @@ export class EdgeReader {
 
   #readHere(file: FileDescription, edge: Edge, outer: Race): Promise<Uint8Array | null> {
     const { local, cache } = this.#options;
-    const verified = (bytes?: Uint8Array | null): Uint8Array | null =>
-      bytes && isEdge(file, edge, bytes) ? bytes : null;
+    const { bytes, hash } = partOf(file, edge);
+    // Both sources verify an edge by the hash that the file's id covers. The id doesn't cover its length.
+    const ifAsLong = (found: Uint8Array | null): Uint8Array | null => (found?.byteLength === bytes ? found : null);
     const own = (race: Race): Promise<Uint8Array | null> =>
-      assemble(file, edge, (offset) => local.readEdge(file.file, edge, offset, race)).then(verified, skipUnlessAway);
-    const copied = diskSource(cache.folder, () => cache.readEdge(file.file, edge).then(verified));
+      local.readWholeEdge(file.file, edge, hash, race).then(ifAsLong, skipUnlessAway);
+    const copied = diskSource(cache.folder, () => cache.readEdge(file.file, edge).then(ifAsLong));
     return firstToRead(cache.filesOf(file.payload).includes(file.file) ? [own, copied] : [own], outer);
   }
 
@@ -130,11 +131,11 @@ export class EdgeReader {
   }
 }
 
-/** Assembles an edge from its pieces. @returns undefined if a piece is missing or has the wrong length */
+/** Assembles an edge from its pieces. @returns undefined if a piece has the wrong length */
 async function assemble(
   file: FileDescription,
   edge: Edge,
-  ask: (offset: number) => Promise<Uint8Array | null>,
+  ask: (offset: number) => Promise<Uint8Array>,
 ): Promise<Uint8Array | undefined> {
   const { bytes } = partOf(file, edge);
   const pieces: Uint8Array[] = [];
@@ -143,7 +144,7 @@ async function assemble(
       (offset) => offset < bytes,
     );
     for (const [i, piece] of (await Promise.all(offsets.map(ask))).entries()) {
-      if (piece?.byteLength !== Math.min(PIECE_BYTES_MAX, bytes - (offsets[i] as number))) return undefined;
+      if (piece.byteLength !== Math.min(PIECE_BYTES_MAX, bytes - (offsets[i] as number))) return undefined;
       pieces.push(piece);
     }
   }

@@ -23,6 +23,8 @@ export interface FileRange {
   readonly isBackground?: boolean;
   /** As in `PayloadRange`. */
   readonly isDamageAllowed?: boolean;
+  /** As in `PayloadRange`. */
+  readonly isBorrowed?: boolean | undefined;
   readonly reach?: Reach;
   readonly signal?: AbortSignal;
 }

@@ -2,11 +2,12 @@
 // a machine fails mid-song, another one takes over without a gap.
 import { LRUCache } from 'lru-cache';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
-import { CHUNK_BYTES, CONNECTIONS_MAX, READ_AHEAD_CHUNKS } from '../../lib/limits.ts';
+import { CHUNK_BYTES, CONNECTIONS_MAX, READ_AHEAD_CHUNKS, RUN_CHUNKS_MAX } from '../../lib/limits.ts';
 import { chunkCount } from '../../lib/music/content.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import { releaseRun } from '../../storage/files/chunk-runs.ts';
 import { isStalled, diskSource, type Race, skipIfSlow } from '../../storage/files/first-to-read.ts';
 import type { LocalSongs } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
@@ -34,6 +35,8 @@ export interface PayloadRange {
   readonly reach?: Reach | undefined;
   /** Serves the damaged chunks of a local file as they are, because no other computer has the song. */
   readonly isDamageAllowed?: boolean | undefined;
+  /** The reader is done with each part when it requests the next or leaves, so parts may be large and share memory. */
+  readonly isBorrowed?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -60,6 +63,8 @@ export interface PayloadReaderOptions {
 
 /** The read-ahead in memory for a song that is being cached: enough to switch to another machine. */
 const CACHED_READ_AHEAD_CHUNKS = 6;
+/** Runs of chunks grow while one is read and sent within this time. A slow listener or disk gets single chunks. */
+const QUICK_RUN_MS: Millis = 100;
 /** The number of chunks between pauses in a rate-limited download. */
 const PACED_CHUNKS = 4;
 /** The most fetches that continue without a reader. The most recent ones are kept. */
@@ -69,7 +74,14 @@ export const RATE_VISIBLE_MS: Millis = 600_000;
 
 interface Delivery {
   readonly source: Source;
-  readonly chunk: Uint8Array;
+  /** One chunk, or a run of them. */
+  readonly bytes: Uint8Array;
+}
+
+/** Up to `count` chunks from `index` on. */
+interface Wanted {
+  readonly index: number;
+  readonly count: number;
 }
 
 interface SharedFetch {
@@ -142,18 +154,31 @@ export class PayloadReader {
     const first = Math.floor(start / CHUNK_BYTES);
     let isComplete = false;
     try {
-      let next = this.#readChunk(reading, first, range);
-      for (let index = first; index <= reading.last; index++) {
-        const chunk = await unlessAborted(next, signal);
-        if (index < reading.last) {
-          // The next chunk is read while the player consumes this one.
-          next = this.#readChunk(reading, index + 1, range);
+      let count = 1;
+      let askedAt = this.#clock.now();
+      let next = this.#read(reading, { index: first, count }, range);
+      for (let index = first; !isComplete;) {
+        const bytes = await unlessAborted(next, signal);
+        const after = index + chunkCount(bytes.byteLength);
+        isComplete = after > reading.last;
+
+        if (!isComplete) {
+          const now = this.#clock.now();
+          count = range.isBorrowed && now - askedAt < QUICK_RUN_MS ? Math.min(2 * count, RUN_CHUNKS_MAX) : 1;
+          askedAt = now;
+          // The next chunks are read while the player consumes these.
+          next = this.#read(reading, { index: after, count: Math.min(count, reading.last + 1 - after) }, range);
           next.catch(() => {});
         }
-        isComplete = index === reading.last;
+
         const at = index * CHUNK_BYTES;
-        yield chunk.subarray(Math.max(0, start - at), Math.min(chunk.byteLength, end - at));
-        reading.release(index);
+        try {
+          yield bytes.subarray(Math.max(0, start - at), Math.min(bytes.byteLength, end - at));
+        } finally {
+          // The socket of a listener who has left may still hold the bytes.
+          if (!signal?.aborted) releaseRun(bytes);
+        }
+        while (index < after) reading.release(index++);
       }
     } finally {
       reading.close({ isComplete });
@@ -223,26 +248,32 @@ export class PayloadReader {
     for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#endFetch(payload);
   }
 
-  async #readChunk(reading: Reading, index: number, range: PayloadRange): Promise<Uint8Array> {
-    const { source, chunk } = await fromAny<Delivery>([
-      (race) => this.#localChunk(reading, index, range, race),
-      (race) => this.#cachedChunk(reading, index, race),
+  async #read(reading: Reading, wanted: Wanted, range: PayloadRange): Promise<Uint8Array> {
+    const { index } = wanted;
+    const { source, bytes } = await fromAny<Delivery>([
+      (race) => this.#readLocal(reading, wanted, range, race),
+      (race) => this.#readCached(reading, wanted, race),
       async () => {
         await reading.want(index);
-        return { source: 'peers', chunk: await reading.take(index) };
+        return { source: 'peers', bytes: await reading.take(index) };
       },
     ]);
-    if (!range.isBackground) this.#stats.gave(source, chunk.byteLength);
-    return chunk;
+    if (!range.isBackground) this.#stats.gave(source, bytes.byteLength);
+    return bytes;
   }
 
-  async #localChunk(reading: Reading, index: number, range: PayloadRange, race: Race): Promise<Delivery | null> {
+  async #readLocal(
+    reading: Reading,
+    { index, count }: Wanted,
+    range: PayloadRange,
+    race: Race,
+  ): Promise<Delivery | null> {
     if (!reading.mayBeLocal) return null;
     const { payload, isDamageAllowed } = range;
 
     let chunk: Uint8Array | null;
     try {
-      chunk = await this.#local.read(payload, index, race);
+      chunk = await this.#local.read(payload, index, race, count);
       if (chunk === null && !race.isOver()) reading.mayBeLocal = false;
     } catch (error) {
       // The next chunk may be readable even if this one isn't.
@@ -250,11 +281,11 @@ export class PayloadReader {
       if (isDamageAllowed && !this.#cache.hasChunk(payload, index))
         chunk = await this.#local.readUnverified(payload, index);
     }
-    return chunk && { source: 'own', chunk };
+    return chunk && { source: 'own', bytes: chunk };
   }
 
-  /** Reads a chunk from the cache. Also requests the next chunks that the cache can't deliver. */
-  async #cachedChunk(reading: Reading, index: number, race: Race): Promise<Delivery | null> {
+  /** Reads from the cache. Also requests the next chunks that the cache can't deliver. */
+  async #readCached(reading: Reading, { index, count }: Wanted, race: Race): Promise<Delivery | null> {
     const { payload } = reading;
     const { folder } = this.#cache;
     const readAhead = reading.isCached && this.#cache.bytesMax > 0 ? CACHED_READ_AHEAD_CHUNKS : READ_AHEAD_CHUNKS;
@@ -271,8 +302,10 @@ export class PayloadReader {
     // A chunk that was requested comes from the fetch, unless it was only requested because the cache was slow.
     if (reading.wants(index) && !reading.hasCacheStalled) return null;
 
-    const chunk = await diskSource(folder, () => this.#cache.read(payload, index))(race);
-    return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
+    let cached = 1;
+    while (cached < count && this.#cache.hasChunk(payload, index + cached) && !reading.wants(index + cached)) cached++;
+    const bytes = await diskSource(folder, () => this.#cache.read(payload, index, cached))(race);
+    return bytes && { source: reading.isFetching ? 'peers' : 'cache', bytes };
   }
 
   /** Joins the song's shared fetch, and starts one if necessary. Each call must be paired with `#leave`. */

@@ -11,5 +11,10 @@ export interface AudioSource {
   readonly fileName: string;
   /** Reads exactly the bytes [start, end). Ends early, by return or throw, when `signal` aborts because the listener
    *  has gone. */
-  read(start: number, end: number, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  read(start: number, end: number, signal: AbortSignal, options?: ReadOptions): AsyncIterable<Uint8Array>;
+}
+
+export interface ReadOptions {
+  /** The reader is done with each part when it requests the next or leaves, so the source may overwrite it then. */
+  readonly isBorrowed?: boolean;
 }

@@ -114,7 +114,7 @@ export async function audioOf(song: Song, request: AudioRequest, means: AudioMea
     contentType: contentTypeOf(file.suffix),
     etag: bytes === whole.end ? file.file : file.payload,
     fileName: fileNameOf(file),
-    async *read(start, end, signal) {
+    async *read(start, end, signal, options) {
       const release = sources.want(song);
       chosen.gave(song, stored, { original, end });
       const wanted = { start: range.start + start, end: range.start + end };
@@ -129,7 +129,9 @@ export async function audioOf(song: Song, request: AudioRequest, means: AudioMea
       const isDamageAllowed = !original && means.isOnlyHere === true;
       let at = wanted.start;
       try {
-        for await (const part of (track ?? files).open({ file, ...wanted, isDamageAllowed, signal })) {
+        const asked = { file, ...wanted, isDamageAllowed, signal };
+        // A cue track keeps parts of its file while it decodes them.
+        for await (const part of track ? track.open(asked) : files.open({ ...asked, ...options })) {
           guard.touch();
           // once the sound has begun: the one machine that has them may leave before the player asks
           if (at === wanted.start && !original) void files.bringEdges(stored).finally(sources.want(song));

@@ -109,8 +109,8 @@ export class ChosenEncodings {
 
   /** The same audio, but a failure to read it tells the player whether starting again would help. */
   watch(source: AudioSource, { song, encoding }: { readonly song: Song; readonly encoding: Song }): AudioSource {
-    const read = (start: number, end: number, signal: AbortSignal): AsyncIterable<Uint8Array> =>
-      this.#read((stop) => source.read(start, end, stop), { song, encoding, signal });
+    const read: AudioSource['read'] = (start, end, signal, options) =>
+      this.#read((stop) => source.read(start, end, stop, options), { song, encoding, signal });
     return { ...source, read };
   }
 

@@ -22,8 +22,8 @@ export class StoredSongs implements LocalSongs {
     return manifest;
   }
 
-  read(payload: PayloadId, index: number, race?: Race): Promise<Uint8Array | null> {
-    return this.#fromAny(payload, race, (files, inner) => files.read(payload, index, inner));
+  read(payload: PayloadId, index: number, race?: Race, count?: number): Promise<Uint8Array | null> {
+    return this.#fromAny(payload, race, (files, inner) => files.read(payload, index, inner, count));
   }
 
   readBatch(payload: PayloadId, index: number, count: number, race?: Race): Promise<Uint8Array | null> {
@@ -37,6 +37,10 @@ export class StoredSongs implements LocalSongs {
 
   readEdge(file: FileId, edge: Edge, offset: number, race?: Race): Promise<Uint8Array | null> {
     return this.#fromAny(file, race, (files, inner) => files.readEdge(file, edge, offset, inner));
+  }
+
+  readWholeEdge(file: FileId, edge: Edge, hash: Uint8Array, race?: Race): Promise<Uint8Array | null> {
+    return this.#fromAny(file, race, (files, inner) => files.readWholeEdge(file, edge, hash, inner));
   }
 
   /** Reads a cover or lyrics from a backup. */

@@ -14,6 +14,7 @@ import { DiskAway } from '../disks/away.ts';
 import * as nodeFileSystem from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
+import { readRun } from '../files/chunk-runs.ts';
 import type { Pace } from '../files/read-hashes.ts';
 import { DiskSpace } from './disk-space.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
@@ -333,12 +334,19 @@ export class ChunkCache {
     return payloadIdOf(manifest) === song.payload ? manifest : null;
   }
 
-  /** @returns the verified chunk, or null when it is not here or not whole; then it is forgotten */
-  async read(payload: PayloadId, index: number): Promise<Uint8Array | null> {
+  /** @param count with more than one, it may return a run of up to so many chunks (chunk-runs.ts)
+   *  @returns the verified chunk, or null when it is not here or not whole; then it is forgotten */
+  async read(payload: PayloadId, index: number, count = 1): Promise<Uint8Array | null> {
     const song = this.#songs.all.get(payload);
     if (song === undefined || !song.has(index)) return null;
     this.#touch(song);
     const manifest = await this.manifestOf(payload);
+    if (manifest && count > 1) {
+      const bytes = chunkLength(song.payloadBytes, index, count);
+      const run = await readRun({ manifest, index, bytes }, (into) => this.#files.readInto(song, song.positionOf(index), into));
+      if (run) return run;
+    }
+
     const chunk = manifest && (await this.#read(song, song.positionOf(index), chunkLength(song.payloadBytes, index)));
     if (manifest === null || chunk === null || isChunk(manifest, index, chunk)) return chunk;
     if (!this.#songs.holds(song) || !song.has(index)) return null;

@@ -9,7 +9,7 @@ import { CANNOT_SYNC, syncFolder } from '../files/durable.ts';
 import { EdgePieces } from '../edge-pieces.ts';
 import type { FileHandle } from '../gate/fs.ts';
 import type { Edge } from '../local-files.ts';
-import { type OpenFiles, readAt, writeAt } from '../open-files.ts';
+import { type OpenFiles, readAt, readInto, writeAt } from '../open-files.ts';
 import { type Edges, type EdgesHeader, encodeEdgesHeader, placeOf } from './edges.ts';
 import type { CacheEntry } from './entry.ts';
 import { type CacheFileSystem, chunksName, edgesName } from './folder.ts';
@@ -73,6 +73,11 @@ export class CacheFiles {
       if (codeOf(error) === 'EIO') return Buffer.alloc(0);
       throw error;
     });
+  }
+
+  /** Like `read`, into a given buffer, but it tries only once and throws every error. */
+  readInto({ payload }: CacheEntry, position: number, into: Buffer): Promise<Buffer> {
+    return this.#use(payload, (handle) => readInto(handle, position, into));
   }
 
   write({ payload }: CacheEntry, position: number, bytes: Uint8Array): Promise<void> {

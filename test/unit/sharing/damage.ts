@@ -1,13 +1,13 @@
 // Files that were altered under us, a cache whose bytes rot, providers that lie, and all of it at once: what comes out of a reader or
 // is kept by another peer is right or does not come.
 import { randomBytes } from 'node:crypto';
-import { mkdir, open, stat, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, open, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { codeOf } from '../../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
-import { CHUNK_BYTES } from '../../../lib/limits.ts';
+import { CHUNK_BYTES, RUN_CHUNKS_MAX } from '../../../lib/limits.ts';
 import { sha256 } from '../../../lib/music/content.ts';
 import { type Clock, systemClock } from '../../../lib/time.ts';
 import { PayloadReader } from '../../../peer/sharing/payload-reader.ts';
@@ -171,6 +171,83 @@ t.test('a file altered after the scan, size and time as before, is refused where
   t.ok((await owner.play(song)).bytes.equals(song.bytes));
   t.strictSame(owner.liars, []);
 });
+
+/** Reads a song as the HTTP server does, on a clock that only moves by `partMs` for each part.
+ *  @param whileHeld runs before a part is looked at */
+async function borrow(
+  { local, cache, links }: Machine,
+  { payload, bytes }: MadeSong,
+  { start = 0, end = bytes.byteLength, partMs = 0, whileHeld = async (_place: number): Promise<unknown> => undefined } = {},
+): Promise<{ readonly bytes: Buffer; readonly chunks: number[]; readonly buffers: number }> {
+  let now = 0;
+  const providers = { holdersOf: () => links, watch: () => () => {} };
+  const reader = new PayloadReader({ local, cache, providers, onLiar: () => {}, clock: { ...systemClock, now: () => now } });
+  const parts: Buffer[] = [];
+  const buffers = new Set<ArrayBufferLike>();
+  for await (const part of reader.open({ payload, payloadBytes: bytes.byteLength, start, end, isBorrowed: true })) {
+    await whileHeld(parts.length);
+    parts.push(Buffer.from(part));
+    buffers.add(part.buffer);
+    now += partMs;
+  }
+  reader.close();
+  const chunks = parts.map(({ byteLength }) => Math.ceil(byteLength / CHUNK_BYTES));
+  return { bytes: Buffer.concat(parts), chunks, buffers: buffers.size };
+}
+
+for (const place of ['file', 'cache'] as const) {
+  const CHUNKS = 80;
+  const song = madeSong(CHUNKS * CHUNK_BYTES - 7);
+
+  async function prepare(t: Test): Promise<{ machine: Machine; path: string; audioAt: number }> {
+    const root = t.testdir();
+    const machine = await Machine.make(t, join(root, 'machine'));
+    const other = await Machine.make(t, join(root, 'other'));
+    await other.share(song);
+    machine.links = [other.link(1)];
+    if (place === 'cache') await fillCache(machine.cache, song);
+    const path = place === 'cache' ? machine.cachePath(song) : await machine.share(song);
+    return { machine, path, audioAt: (await stat(path)).size - song.bytes.byteLength };
+  }
+
+  t.test(`a fast listener gets growing runs from the ${place} in a few buffers, and a slow one single chunks`, async (t) => {
+    const { machine } = await prepare(t);
+    const fast = await borrow(machine, song);
+    t.ok(fast.bytes.equals(song.bytes));
+    t.strictSame(fast.chunks.slice(0, 5), [1, 2, 4, RUN_CHUNKS_MAX, RUN_CHUNKS_MAX]);
+    t.ok(fast.buffers <= 5, `${fast.buffers} buffers`);
+
+    const slow = await borrow(machine, song, { partMs: 1_000 });
+    t.ok(slow.bytes.equals(song.bytes));
+    t.strictSame(new Set(slow.chunks.slice(2)), new Set([1]));
+
+    const range = { start: 3 * CHUNK_BYTES + 5, end: 21 * CHUNK_BYTES + 9 };
+    t.ok((await borrow(machine, song, range)).bytes.equals(song.bytes.subarray(range.start, range.end)));
+  });
+
+  t.test(`a run from the ${place} stays as it is while its listener holds it and others play`, async (t) => {
+    const { machine } = await prepare(t);
+    const { bytes } = await borrow(machine, song, { whileHeld: () => borrow(machine, song, { start: 50 * CHUNK_BYTES }) });
+    t.ok(bytes.equals(song.bytes));
+  });
+
+  t.test(`chunks that rot in the ${place} during a stream are noticed one by one, wherever they are in a run`, async (t) => {
+    const { machine, path, audioAt } = await prepare(t);
+    const rotten = [15, 30, 31, 50, CHUNKS - 1];
+    const rot = (): Promise<void> => alter(path, rotten.map((index) => audioAt + index * CHUNK_BYTES + 9));
+    const { bytes } = await borrow(machine, song, { whileHeld: async (part) => part === 0 && rot() });
+    t.ok(bytes.equals(song.bytes));
+    if (place === 'cache') t.strictSame(machine.damaged, rotten);
+    else t.strictSame(machine.changed, rotten.map(() => [path, 'unseen']));
+  });
+
+  t.test(`a song that is cut short in the ${place} during a stream continues from another computer`, async (t) => {
+    const { machine, path, audioAt } = await prepare(t);
+    const cut = (): Promise<void> => truncate(path, audioAt + 76 * CHUNK_BYTES + 100);
+    t.ok((await borrow(machine, song, { whileHeld: async (part) => part === 0 && cut() })).bytes.equals(song.bytes));
+    t.ok(machine.damaged.length + machine.changed.length > 0, 'the damage is reported');
+  });
+}
 
 t.test('whatever rots in the cache, while it is open or before it starts, no wrong byte comes or goes out, and a provider heals it', async (t) => {
   const root = t.testdir();

@@ -206,6 +206,10 @@ const QueueUpdateSchema = input(
     songs: { ...songs, description: 'Replaces the queue. Leave it empty to let a radio or library shuffle choose.' },
     firstEntry,
     keepAdded: { ...flag, description: 'With `songs`, `clear` or `entry`: keep the upcoming songs added by hand' },
+    knownAdded: array(entry, {
+      maxItems: QUEUE_SONGS_MAX,
+      description: 'With `entry`: the entries added by hand that the sender knows of. Others are not skipped.',
+    }),
     autoplay: {
       ...flag,
       description: 'With `songs`: add similar songs at the end, unless the owner has turned autoplay off',

@@ -61,17 +61,20 @@ export const indexOfEntry = (entries: readonly Listed[], id: EntryId | undefined
 /** Whether two entries are parts of one book. */
 export type BookTest<Entry> = (a: Entry, b: Entry) => boolean;
 
+/** The index of the current entry, or of the last part of its book. */
+export const lastPartIndex = <Entry extends Listed>(list: EntryList<Entry>, areOneBook: BookTest<Entry>): number =>
+  list.entries.findIndex((entry, i) => {
+    const following = list.entries[i + 1];
+    return i >= list.index && !(following && areOneBook(entry, following));
+  });
+
 /** Puts songs behind the current one, or behind the rest of its book. */
 function withWaiting<Entry extends Listed>(
   list: EntryList<Entry>,
   waiting: readonly Entry[],
   areOneBook: BookTest<Entry>,
 ): EntryList<Entry> {
-  const last = list.entries.find((entry, i) => {
-    const following = list.entries[i + 1];
-    return i >= list.index && !(following && areOneBook(entry, following));
-  });
-  return inserted(list, waiting, { place: 'next', after: last?.id });
+  return inserted(list, waiting, { place: 'next', after: list.entries[lastPartIndex(list, areOneBook)]?.id });
 }
 
 /** Starts a list at `next.index`. The songs that were added by hand and have not played yet follow that song or book. */

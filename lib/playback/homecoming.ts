@@ -1,10 +1,10 @@
 // Decides what the web app's player sends to the peers when it reconnects after playing offline ("comes home"). These
 // functions are pure.
 import type { QueueJson, QueueSourceJson } from '../api/playback.ts';
-import { type EntryId, type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
+import { type BookTest, type EntryId, type EntryList, lastPartIndex, type Listed } from '../music/queue-edits.ts';
 import type { Input } from '../api/request.ts';
 
-interface Queue extends EntryList<Listed & { readonly song: { readonly id: string } }> {
+interface Queue<Entry extends Listed> extends EntryList<Entry> {
   readonly source: QueueSourceJson;
 }
 
@@ -36,12 +36,13 @@ export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], d
  * A peer would shuffle a list again, so the queue starts with one song and the others are inserted. It stays paused
  * meanwhile, to keep autoplay from extending it.
  *
- * The queue that is replaced may hold added songs that this one lacks. Those still wait, behind this one's.
+ * The queue that is replaced may hold added songs that this one lacks. Those still wait, behind this one's and its book.
  * @param known the added entries that this queue has or once had, which the snapshot alone decides about
  */
-export function snapshotOf(
-  queue: Queue,
+export function snapshotOf<Entry extends Listed & { readonly song: { readonly id: string } }>(
+  queue: Queue<Entry>,
   known: Iterable<EntryId>,
+  areOneBook: BookTest<Entry>,
 ): { readonly updates: readonly Update[]; readonly index: number } {
   const from = firstKept(queue.index, queue.entries.length);
   // An added song that has played is left out. It would become part of the list, and play again on Repeat.
@@ -56,28 +57,29 @@ export function snapshotOf(
   const { name, href, isShuffled, isLibrary, radio } = queue.source;
   const source = { name, href, isLibrary, ...(radio && { radio: radio.from }) };
 
-  const insert = (start: number, end: number, isAdded: boolean, place: 'next' | 'queue' = 'next'): Update[] => {
+  const insert = (start: number, end: number, place: 'next' | 'queue'): Update[] => {
     const some = entries.slice(start, end);
     const ids = { songs: some.map(({ song }) => song.id), entries: some.map(({ id }) => id) };
-    return some.length === 0 ? [] : [{ insert: { ...ids, place, isAdded } }];
+    return some[0] ? [{ insert: { ...ids, place, isAdded: some[0].isAdded } }] : [];
   };
 
-  // A song only counts as picked if it is added on its own.
-  const insertAdded = (start: number, end: number): Update[] => {
-    const isCut = (i: number): boolean => i === start || Boolean(entries[i]?.isPicked || entries[i - 1]?.isPicked);
-    const cuts = [...entries.keys()].slice(start, end).filter(isCut);
-    return cuts.flatMap((cut, i) => insert(cut, cuts[i + 1] ?? end, true)).reverse();
-  };
+  // The kept songs follow the current song or book, and this queue's own added songs.
+  const rest =
+    1 +
+    Math.max(
+      lastPartIndex({ entries, index }, areOneBook),
+      entries.findLastIndex(({ isAdded }) => isAdded),
+    );
 
-  // Each insert goes right after the first song, so the three ranges are sent last to first: the rest of the list, the
-  // songs that were added by hand, and the earlier songs. The rest of the list also goes behind the kept songs.
-  const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
-  const firstAdded = entries[index]?.isAdded ? Math.max(1, index) : index + 1;
+  // One insert holds either added songs or songs of the list. A song only counts as picked if it is added on its own.
+  const kindAt = (i: number): unknown => entries[i]?.isAdded && (entries[i].isPicked ? i : true);
+  const cuts = [...entries.keys()].slice(1, rest).filter((i) => i === 1 || kindAt(i) !== kindAt(i - 1));
+
+  // The inserts go right after the first song, so they are sent last to first.
   const updates = [
     { songs: [first.song.id], firstEntry: first.id, source, shuffle: isShuffled, ...replace },
-    ...insert(afterAdded, entries.length, false, 'queue'),
-    ...insertAdded(firstAdded, afterAdded),
-    ...insert(1, firstAdded, false),
+    ...insert(rest, entries.length, 'queue'),
+    ...cuts.flatMap((cut, i) => insert(cut, cuts[i + 1] ?? rest, 'next')).reverse(),
   ];
   return { updates, index };
 }

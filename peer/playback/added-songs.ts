@@ -1,4 +1,4 @@
-// Gives each song that was added by hand exactly one turn, when a queue moves on without anyone choosing where to.
+// Gives each song that was added by hand exactly one turn, when a queue moves past it without anyone meaning to.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { indexOfEntry, inserted, playedAddedAfter, removed } from '../../lib/music/queue-edits.ts';
 import { playableIn } from '../../lib/playback/next.ts';
@@ -31,12 +31,18 @@ export function withOneTurnEach(
   context: OthersContext,
 ): Contents {
   const to = indexOfEntry(before.entries, contents.entries[contents.index]?.id);
-  if (to < 0 || to === before.index || update.keepAdded || update.remove || update.songs) return contents;
+  if (to < 0 || to === before.index || update.remove || update.songs) return contents;
+  // `keepAdded` has taken all added songs along already, unless the jump skips ahead among them.
+  if (update.keepAdded && !(to > before.index && before.entries[to]?.isAdded)) return contents;
 
-  // A song may be added just after a device has started the one that was next until then.
+  // A move doesn't pass a song that its device didn't know of, because the device was offline, or the song was added
+  // just after the next one had begun. A page says which it knew. For other devices, the time of the move tells.
   const passed = before.entries.slice(before.index + 1, to < before.index ? undefined : to);
   const waiting = passed.filter(({ isAdded }) => isAdded).filter(playableIn(before, context.rules));
-  const missed = followsDirectly(update, before, context) ? waiting : [];
+  const known = update.knownAdded && new Set(update.knownAdded);
+  const missed = followsDirectly(update, before, context)
+    ? waiting
+    : waiting.filter(({ id }) => known?.has(id) === false);
 
   // A list that starts over loses those that have played. A late report also leads backwards, but not from the end.
   const next = nextIndexIn({ ...before, ...removed(before, new Set(missed.map(({ id }) => id))) }, context.rules, {

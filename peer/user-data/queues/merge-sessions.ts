@@ -22,11 +22,11 @@ export function mergeSessions(winners: Winners): SessionRecord | undefined {
 /** The readable records, newest first. Deleting the register cancels every record that was written before. */
 function recordsSinceDeletion(winners: Winners): SessionRecord[] {
   const records: SessionRecord[] = [];
-  for (const { value } of winners.toSorted((a, b) => compareStamps(b, a))) {
+  for (const { origin, value } of winners.toSorted((a, b) => compareStamps(b, a))) {
     const isDeletion = value === null;
     if (isDeletion) break;
     const record = readable(value, SESSION.decode);
-    if (record) records.push(record);
+    if (record) records.push({ ...record, writer: origin });
   }
   return records;
 }

@@ -1,6 +1,6 @@
 // Builds a queue from its session record and its list. The record holds a window onto the list, which is now only the
 // current song. Releases before 0.3 took the window for the whole queue, so this also works out what they did to it.
-import type { SongId } from '../../../lib/ids.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { type EntryList, indexOfEntry, inserted, removed } from '../../../lib/music/queue-edits.ts';
 import type { SongRelations } from '../base/song-relations.ts';
 import { latestEdits, type MergedList } from './merge-list.ts';
@@ -41,21 +41,28 @@ function inList(list: MergedList, cursor: Cursor, index: number, window: readonl
 }
 
 /** A song that was added on one computer while another moved on lands before the current song, and would never play.
- *  The cursor's index shows how many entries its writer didn't know there, and those are the newest.
+ *  The cursor's index shows how many entries its writer didn't know there. It knew its own edits, so those are the
+ *  newest of the other computers.
  *  @returns the list with such songs after the current one; undefined if there are none */
 function withOvertaken(
   place: EntryList<QueueEntry>,
   cursor: Cursor,
   list: MergedList,
+  writer: PeerId | undefined,
 ): EntryList<QueueEntry> | undefined {
   const { entries, index } = place;
   if (index <= cursor.index || entries[index]?.id !== cursor.entry) return undefined;
 
   const edits = latestEdits(list.editPages, list.ref);
-  const stampOf = ({ id }: QueueEntry): number => edits.get(id)?.stamp ?? 0;
+  const ofOthers = new Set(list.editPages.flatMap((page) => (page.origin === writer ? [] : page.edits)));
+  const stampOf = ({ id }: QueueEntry): number => {
+    const edit = edits.get(id);
+    return edit && ofOthers.has(edit) ? edit.stamp : 0;
+  };
+
   const earlier = entries.slice(0, index);
   const unknown = new Set(earlier.toSorted((a, b) => stampOf(a) - stampOf(b)).slice(cursor.index));
-  const overtaken = earlier.filter((entry) => entry.isAdded && unknown.has(entry));
+  const overtaken = earlier.filter((entry) => entry.isAdded && unknown.has(entry) && stampOf(entry) > 0);
   if (overtaken.length === 0) return undefined;
   return inserted(removed(place, new Set(overtaken.map(({ id }) => id))), overtaken, { place: 'next' });
 }
@@ -80,7 +87,7 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
   // The same checksum shows that no older computer has changed the window's songs, so the list is still the queue.
   if (cursor?.window.checksum === checksumOf(record.songs)) {
     const listed = inList(list, cursor, index, window);
-    const place = withOvertaken(listed, cursor, list) ?? listed;
+    const place = withOvertaken(listed, cursor, list, record.writer) ?? listed;
     const { source, isComplete } = list;
     const queue = { ...state, ...place, songs: songsOf(place.entries), source, sleep, isComplete };
     return { queue, isListed: place === listed };

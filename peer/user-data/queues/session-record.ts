@@ -2,7 +2,7 @@
 // for the whole queue. For this version the songs are only a window onto the list, which has registers of its own.
 // merge-sessions.ts chooses among the records that different computers wrote.
 import { REPEATS } from '../../../lib/api/playback.ts';
-import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { contentId, type DeviceId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
@@ -49,6 +49,8 @@ export interface SessionRecord {
   readonly sleep?: Sleep | undefined;
   /** When the timer was last set or turned off. */
   readonly sleepChanged?: Lamport | undefined;
+  /** The computer that wrote it. This isn't stored, but comes from the operation. */
+  readonly writer?: PeerId;
   /** Elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }

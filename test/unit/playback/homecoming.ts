@@ -8,6 +8,7 @@ import { freeQueueId, KEPT_ENTRIES_MAX, snapshotOf } from '../../../lib/playback
 type Queue = Parameters<typeof snapshotOf>[0];
 
 const ADDED = 900_000;
+const BOOK = [101, 102, 103];
 
 const queueOf = (ids: readonly number[], index: number): Queue => ({
   entries: ids.map((id) => ({ id, song: { id: `song ${id}` }, isAdded: id >= ADDED })),
@@ -22,7 +23,11 @@ const EMPTY: Contents = { entries: [], index: 0, source: NO_SOURCE };
 
 function atHome(queue: Queue, replaced = EMPTY, spent: readonly number[] = []): Contents {
   const added = queue.entries.flatMap(({ id, isAdded }) => (isAdded ? id : []));
-  const { updates, index } = snapshotOf(queue, [...spent, ...added]);
+  const { updates, index } = snapshotOf(
+    queue,
+    [...spent, ...added],
+    (a, b) => BOOK.includes(a.id) && BOOK.includes(b.id),
+  );
   return [...updates, { index }].reduce<Contents>(apply, replaced);
 }
 
@@ -54,6 +59,30 @@ t.test('a snapshot keeps the waiting songs that the page never had, but none tha
   t.same(after([1, played, 2, shared, 3], 2), [2, shared, unknown, 3]);
   t.same(after([7, shared, 8], 0), [7, shared, unknown, 8], 'in another list');
   t.same(after([shared, 8], 0), [shared, unknown, 8], 'when it starts with a song that was waiting there');
+});
+
+t.test('added songs wait behind the book in a snapshot, and remain added', async (t) => {
+  const own = ADDED;
+  const unknown = ADDED + 1;
+  const home = atHome(queueOf([1, unknown], 0));
+
+  for (const [ids, wanted] of [
+    [
+      [...BOOK, own, 7],
+      [...BOOK, own, unknown, 7],
+    ],
+    [
+      [...BOOK, 7],
+      [...BOOK, unknown, 7],
+    ],
+  ] as const) {
+    for (const index of [0, 1]) {
+      t.same(
+        atHome(queueOf(ids, index), home).entries.map(({ id, isAdded }) => [id, isAdded]),
+        wanted.map((id) => [id, id >= ADDED]),
+      );
+    }
+  }
 });
 
 t.test('the snapshot of a very long queue is bounded, and stays at its song', async (t) => {

@@ -140,7 +140,7 @@ t.test('a pick survives coming home', async (t) => {
     isPicked: name === 'x',
   }));
   const source = { name: '', href: '', isLibrary: false, radio: null, isShuffled: false };
-  for (const one of snapshotOf({ entries, index: 0, source }, []).updates) await update(one);
+  for (const one of snapshotOf({ entries, index: 0, source }, [], () => false).updates) await update(one);
   await update({ playing: true });
   t.equal(await playToEnd(), 'axzb');
 });

@@ -86,6 +86,22 @@ t.test('a song that is added just as the next one begins plays after that one', 
   }
 });
 
+t.test('a move passes only the added songs that its page knew of', async (t) => {
+  const { update, order, entry } = annasQueue(t);
+  for (const [target, keepAdded, wanted] of [
+    ['c', false, 'axyb[c]ud'],
+    ['y', false, 'ax[y]ubcd'],
+    ['y', true, 'ax[y]ubcd'],
+    ['c', true, 'ab[c]uxyd'],
+  ] as const) {
+    await update({ songs: songs('abcd'), firstEntry: 100, insert: { songs: songs('xy') }, playing: true });
+    const knownAdded = [await entry('x'), await entry('y')];
+    await update({ insert: { songs: songs('u'), place: 'next' } });
+    await update({ entry: await entry(target), positionMs: 1_000, playing: true, keepAdded, knownAdded });
+    t.equal(await order(), wanted);
+  }
+});
+
 t.test('the next round has no added or hidden song, also after coming home', async (t) => {
   const entries = [...'axH'].map((name, id) => ({ id, song: { id: name }, isAdded: name === 'x' }));
   const list = { entries, index: 2 };
@@ -97,7 +113,10 @@ t.test('the next round has no added or hidden song, also after coming home', asy
   t.same(repeated, entries.slice(0, 1));
 
   const source = { name: '', href: '', isShuffled: false, isLibrary: false, radio: null };
-  t.has(snapshotOf({ ...list, source }, []), { index: 1, updates: [{ songs: ['a'] }, { insert: { songs: ['H'] } }] });
+  t.has(
+    snapshotOf({ ...list, source }, [], () => false),
+    { index: 1, updates: [{ songs: ['a'] }, { insert: { songs: ['H'] } }] },
+  );
 });
 
 t.test('turning shuffle on and off returns to a dragged order, without disturbing the song', async (t) => {

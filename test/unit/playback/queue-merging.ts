@@ -50,6 +50,25 @@ t.test('a song that is added while another computer moves on still gets its turn
   t.equal(await b.order(), 'awb[x]cd');
 });
 
+t.test(
+  'a song that is added while the computers are apart waits, though the other has played newer ones',
+  async (t) => {
+    for (const letters of ['', 'pqr']) {
+      const [a, b] = await twoComputers('abc');
+      await b.update({ insert: { songs: songs('x') } });
+
+      if (letters) await a.update({ songs: songs(letters) });
+      for (const index of [1, 0, 1]) await a.update({ index });
+      await a.update({ insert: { songs: songs('w') } });
+      await a.update({ index: 3 });
+      sync(a, b);
+
+      const wanted = letters ? 'pqw[r]x' : 'abw[c]x';
+      t.same([await a.order(), await b.order()], [wanted, wanted]);
+    }
+  },
+);
+
 t.test('the later edit of an entry wins, whichever computer made it', async (t) => {
   for (const isReversed of [false, true]) {
     const [a, b] = await twoComputers('abcd');

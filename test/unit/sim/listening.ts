@@ -11,9 +11,9 @@ import { inVirtualTime, Time } from '../../sim/listening/time.ts';
 
 /** The first few of these have hidden songs and both kinds of trips. */
 const SEEDS = Array.from({ length: effort({ short: 16, long: 300 }) }, (_, i) => 21 + i);
-/** These have rare turns: a new cut of a playing or paused book, computers that fail at awkward moments, and a page
- *  that comes home to queued songs which its own list lacks. */
-const RARE_SEEDS = [338, 400, 660, 752, 1_039, 1_637, 1_963];
+/** These have rare turns: a new cut of a playing or paused book, computers that fail at awkward moments, a page that
+ *  comes home to queued songs which its own list lacks, and songs that are queued while the computers are apart. */
+const RARE_SEEDS = [338, 400, 660, 752, 1_039, 1_068, 1_132, 1_637, 1_963];
 
 const loadPage = await bundlePage();
 

@@ -25,6 +25,7 @@ import { isAtGuessedPlace, queueSync, reportPosition, saveInBrowser } from './mo
 import * as now from './now.ts';
 import { keptPlace, knownAdded, unsent } from './place.ts';
 import { canPlay, hasDownloads } from './playable.ts';
+import { areInOneBook } from './queue.ts';
 import { isPlace, type Update } from './queue-updates.ts';
 import { activeDevices, isMine, isSame, type Owner, ownQueue, playsHere, queues, shown } from './shared-queue.ts';
 import { restoreSpeed } from './speed.ts';
@@ -127,7 +128,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
   const list = withoutLocalAutoplay(withWholeList(queue.peek()));
   const isSameList = list.entries.some(({ id }) => id === home?.entry) || missed?.some(({ songs }) => songs);
   const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;
-  const snapshot = replay ? undefined : snapshotOf(list, knownAdded);
+  const snapshot = replay ? undefined : snapshotOf(list, knownAdded, areInOneBook);
   const owner: Owner = replay ? shown.peek() : { ...ownQueue.peek(), id: freeQueueId(all.filter(isMine), device) };
 
   queueSync.attach(owner);

@@ -251,7 +251,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
 
   const how = { devices: activeDevices.value, isJump: true, isChosen, isPicked };
   if (shufflesHere) {
-    const snapshot = snapshotOf(queue.peek(), knownAdded);
+    const snapshot = snapshotOf(queue.peek(), knownAdded, queues.areInOneBook);
     for (const update of snapshot.updates) void queueSync.update(update);
     reportPosition(how, { index: snapshot.index, repeat: repeat.peek() });
     return firstEntry;

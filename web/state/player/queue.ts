@@ -15,6 +15,9 @@ export interface Entry extends Listed {
   readonly isLocal?: boolean;
 }
 
+export const areInOneBook = (a: Entry, b: Entry): boolean =>
+  areOneBook(recordingOfSong(a.song), recordingOfSong(b.song));
+
 /** The origin of the songs, for naming it and linking back to it. */
 export type Source = Pick<QueueSourceJson, 'href' | 'name'>;
 
@@ -52,7 +55,7 @@ export function withUpdate(queue: Queue, update: Update, songs: readonly SongJso
   const list = updatedList(queue, update, {
     entryOf,
     songOf: ({ song }) => song.id,
-    areOneBook: (a, b) => areOneBook(recordingOfSong(a.song), recordingOfSong(b.song)),
+    areOneBook: areInOneBook,
     trackOf: ({ song }) => ({ ...song, book: bookOf(recordingOfSong(song)) }),
     isShuffled,
     isEndless: queue.source.isLibrary || queue.source.radio !== null,

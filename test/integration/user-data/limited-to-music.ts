@@ -6,11 +6,8 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Caller } from '../../fixtures/houses/every-role.ts';
 import { ALL_SONGS, writeLibraries } from '../../fixtures/music/libraries.ts';
-import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { PASSWORD, privateHouse } from '../../fixtures/private-house.ts';
 import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
-
-const MANY = 150;
 
 t.test("a new song's library is announced before the song", async (t) => {
   const where = await home(t);
@@ -34,16 +31,4 @@ t.test("a new song's library is announced before the song", async (t) => {
   const first = keys.find((key) => key.includes(id) || key.startsWith('holding/library/'));
   t.match(first, /^holding\/library\//);
   t.ok(keys.some((key) => key.includes(id)));
-
-  await t.test('and not once for each song of a large folder', async (t) => {
-    keys.length = 0;
-    for (let i = 0; i < MANY; i++)
-      await writeFile(join(where.music, 'Rock', `${i}.flac`), flacFile({ TITLE: `Many ${i}` }, 3_000 + i));
-    await machine.ask('POST /api/folders/rescan');
-    const total = async () => (await machine.ask('GET /api/search', { query: { q: 'many' } })).json.total;
-    t.equal(...(await eventually(total, MANY)));
-
-    const writes = keys.filter((key) => key.startsWith('holding/library/')).length;
-    t.ok(writes < MANY / 2, `${writes} library registers were written`);
-  });
 });

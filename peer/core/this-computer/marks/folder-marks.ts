@@ -49,7 +49,6 @@ export class FolderMarks {
   readonly #follower: LibraryFollower;
   /** The libraries whose folder was gone without a trace when it was last checked, by their paths. */
   readonly #lost = new Set<string>();
-  #mustAnnounceLibraries = false;
 
   constructor(options: FolderMarksOptions) {
     this.#options = options;
@@ -59,18 +58,18 @@ export class FolderMarks {
       onChecked: (paths) => this.#librariesChecked(paths),
     });
     options.files.onChange((_, paths) => this.#announcer?.filesChanged(paths));
-    options.music.onFileChange(({ after }) => after && this.#noteNewFile(after.path));
+    options.music.onFileChange(({ after }) => after && this.#announceLibraryOf(after.path));
   }
 
   /** A song counts as Music until its library is announced, so that has to come first if someone is limited to Music or
-   *  Books. It costs a write for each batch of songs, which other houses are spared. */
-  async #noteNewFile(file: string): Promise<void> {
+   *  Books. It costs a write for each file, which other houses are spared. */
+  async #announceLibraryOf(file: string): Promise<void> {
     if (!this.#options.settings.marks.libraries?.some(({ path }) => isAtOrBelow(file, path))) return;
 
     const { people } = await this.#options.session();
     await people.settled();
     const limits = people.accounts.all().flatMap(({ profile }) => people.privacy.librariesOf(profile) ?? []);
-    if (!limits.every(isNamedLibrary)) this.#mustAnnounceLibraries = true;
+    if (!limits.every(isNamedLibrary)) await this.#announcer?.flush();
   }
 
   subscribeTo(session: Session): void {
@@ -88,11 +87,6 @@ export class FolderMarks {
     this.#announcer = announcer;
     // The registers of a forgotten computer count again once it has answered, so its names have to be gone by then.
     session.ownRegisters.beforeReturning = () => announcer.update();
-    session.ownRegisters.beforeAnnouncingFiles = async () => {
-      if (!this.#mustAnnounceLibraries) return;
-      this.#mustAnnounceLibraries = false;
-      await announcer.flush();
-    };
   }
 
   /** @param musicFolders the real paths of all music folders, of which `folder` is one */

@@ -1,5 +1,5 @@
 // What a resting house of three computers costs, beside three Syncthings that run at the same time on a LAN of their own.
-//   node bench/idle.ts [--seconds 120]
+//   node bench/idle.ts [--seconds 120] [--settle-seconds 1800]
 import { installed, skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,8 +18,10 @@ import { writeSongs } from './songs.ts';
 const COMPUTERS = 3;
 /** On a busy machine, audio analysis pauses after its first songs and would resume during the measurement. */
 const SONGS = 2;
+/** V8's helper threads work for up to half an hour after a start, which is no cost of resting. */
+const SETTLE_SECONDS = 1_800;
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */
-const SETTLE_MS: Millis = 80_000;
+const SETTLE_SECONDS_MIN = 80;
 const REST_TIMEOUT_MS: Millis = 70_000;
 const GOALS = { cpuMs: 4, packets: 3, wakeUps: 0.7, loopbackPacketsPerSecond: 1, opensPerMinute: 20 };
 
@@ -49,10 +51,17 @@ interface Cost {
   readonly loopbackPackets: number;
 }
 
-const { values } = parseArgs({ options: { seconds: { type: 'string', default: '120' } } });
+const { values } = parseArgs({
+  options: {
+    seconds: { type: 'string', default: '120' },
+    'settle-seconds': { type: 'string', default: String(SETTLE_SECONDS) },
+  },
+});
 const seconds = Number(values.seconds);
+const settleSeconds = Number(values['settle-seconds']);
 
 if (!(seconds > 0)) throw new Error('--seconds needs a positive number');
+if (!(settleSeconds >= SETTLE_SECONDS_MIN)) throw new Error(`--settle-seconds needs at least ${SETTLE_SECONDS_MIN}`);
 if (skip) throw new Error(`this benchmark needs network namespaces: ${skip}`);
 for (const program of ['syncthing', 'python3'])
   if (!installed(program)) throw new Error(`this benchmark needs ${program} (Debian: apt-get install ${program})`);
@@ -156,7 +165,8 @@ function report(name: string, cost: Cost, baselines: readonly Cost[]): void {
 async function compare(): Promise<void> {
   writeSongs(music, SONGS, () => ({ soundBytes: 2_000 }));
   const [peers, syncthings] = await Promise.all([startHouse(), startBaseline()]);
-  await pause(SETTLE_MS);
+  console.log(`letting both houses settle for ${settleSeconds} s`);
+  await pause(settleSeconds * 1_000);
   await untilResting(peers);
   const watcher = peers[0]!.host.spawn('python3', ['-c', WATCH_OPENS, backupDisk], { name: 'opens' });
   await watcher.line((line) => line === 'ready', { what: 'watch' });

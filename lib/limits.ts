@@ -548,6 +548,8 @@ export const FOLDER_DEPTH_MAX = 32;
 export const FOLDER_PATHS_MAX = 32;
 /** Files of one machine: a delta of DELTA_BYTES_MAX carries them all. */
 export const FILES_MAX = 1_000_000;
+/** Changed files that the scanner's saved index catches up with one by one, which delays a stop by under a second. */
+export const UNSAVED_FILES_MAX = 10_000;
 /** A scan worker that reads nothing for so long hangs, in a parser or in a dead disk. */
 export const SCAN_STALL_MS = 30_000;
 /** Files of a folder whose tags show its code page: more than most albums have. */

@@ -71,7 +71,8 @@ export class Sounds {
     for (const { key, value } of operations) {
       const song = parseSoundKey(key);
       const sound = song && value && decodeSound(value);
-      if (song && sound) this.put(song, sound);
+      // The id is copied, because it is a slice of the key.
+      if (song && sound) this.put(Buffer.from(song, 'latin1').toString('latin1') as SongId, sound);
     }
     return this.size > before;
   }
@@ -165,13 +166,12 @@ export class Sounds {
     }
   }
 
+  /** @param song not a slice of a longer string, which would then stay in memory */
   put(song: SongId, sound: Sound): void {
     let row = this.#rows.get(song);
     if (row === undefined) {
-      // The id is copied, because a slice of a longer string would keep all of that string in memory.
-      const own = Buffer.from(song, 'latin1').toString('latin1') as SongId;
-      row = this.#songs.push(own) - 1;
-      this.#rows.set(own, row);
+      row = this.#songs.push(song) - 1;
+      this.#rows.set(song, row);
       if ((row + 1) * SOUND_NUMBERS > this.#numbers.length) {
         const larger = new Int16Array(2 * this.#numbers.length);
         larger.set(this.#numbers);

@@ -1,27 +1,27 @@
 // Keeps the state of the files in the music folders consistent between memory, the store and the listener that
 // announces them. Changes reach the store and the callbacks in order. If the store rejects a change, it is rolled back,
 // so that a later scan finds it again.
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { CODE_PAGE_FILES_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
-import { companionsOf } from '../../lib/music/sidecars.ts';
-import { type DescriptionOutline, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal, type Original } from '../files/verify-original.ts';
-import { otherArtists } from '../library/names.ts';
 import { ChangeBatches, type Plan, type Planned } from './change-batches.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { damagedCopiesOf, recordToKeep } from './damage.ts';
 import type { StoredFile } from './earlier-reading.ts';
-import { FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS, UNKNOWN_TIME } from './folders/file-index.ts';
+import { type FileIndex, isAlike, NO_COMPANIONS, UNKNOWN_COMPANIONS } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { hasGrown } from './growth.ts';
 import { inheritancesFrom, withHistoryOfHeir } from './heirs.ts';
 import { withHistory, withHistoryInHouse } from './history.ts';
 import { type IdSources, withKeptId } from './kept-ids.ts';
-import type { FileOutline, FileStore, KnownFile } from './known-file.ts';
+import type { FileStore, KnownFile } from './known-file.ts';
+import { KnownIndex } from './known-index.ts';
 import { lostFilesOf, setAside } from './lost-songs.ts';
+import { SavedIndex, type SavedIndexOptions } from './saved-index.ts';
 import type { ScannedFile } from './scan-file.ts';
 
 export type { FileStore, KnownFile };
@@ -59,6 +59,8 @@ export interface KnownFilesOptions extends IdSources {
   /** May give a reason why a new song isn't shared. */
   readonly flawOf?: ((file: Original) => Promise<string | undefined> | undefined) | undefined;
   readonly store: FileStore;
+  /** Without it, every start reads all records. */
+  readonly savedIndex?: SavedIndexOptions | undefined;
   readonly listener: FileListener;
   /** Identifies the current way of reading tags. */
   readonly readAs: string;
@@ -84,22 +86,11 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
 /** Identifies a file across a rename. An inode alone may be reused as soon as its file is deleted. */
 const identityOf = ({ inode, description }: KnownFile): string => `${inode} ${description?.details.addedMs}`;
 
-/** If an earlier release didn't record a song's sidecars, its tags are read again. That hashes no audio. */
-function companionStampOf({ companionStamp, sidecars, cue }: FileOutline, { details }: DescriptionOutline): number {
-  const mayHaveSidecars = Boolean(companionStamp) || cue !== undefined || companionsOf(details).length > 0;
-  if (!mayHaveSidecars) return NO_COMPANIONS;
-  return sidecars && companionStamp !== undefined ? companionStamp : UNKNOWN_COMPANIONS;
-}
-
 const NO_CHANGE: Plan = { writes: [] };
 
 export class KnownFiles {
-  readonly index = new FileIndex();
-  /** The reasons why files aren't songs, both from the store and from this run. */
-  readonly problems = new Map<string, string>();
-  /** Problems with cue sheets, by the path of the audio file whose scan found them. */
-  readonly #cueProblems = new Map<string, readonly Problem[]>();
-  readonly #remarks = new Map<string, readonly Problem[]>();
+  readonly savedIndex: SavedIndex | undefined;
+  #memory: KnownIndex;
   readonly #options: KnownFilesOptions;
   /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, StoredFile>({ max: LOST_FILES_REMEMBERED_MAX });
@@ -111,7 +102,9 @@ export class KnownFiles {
 
   constructor(options: KnownFilesOptions) {
     this.#options = options;
-    const { store, onKept } = options;
+    const { store, savedIndex, readAs, onKept } = options;
+    this.#memory = new KnownIndex(readAs);
+    this.savedIndex = savedIndex && new SavedIndex({ ...savedIndex, readAs, settled: () => this.settled });
     this.#changes = new ChangeBatches({ store, onKept, onFailed: (paths, error) => this.#rollBack(paths, error) });
   }
 
@@ -120,33 +113,26 @@ export class KnownFiles {
     return this.#changes.settled();
   }
 
-  /** One problem for each cue sheet that cannot be used in full. */
+  get index(): FileIndex {
+    return this.#memory.files;
+  }
+
+  get problems(): Map<string, string> {
+    return this.#memory.problems;
+  }
+
   get cueProblems(): Problem[] {
-    const byPath = new Map<string, Problem>();
-    for (const problems of this.#cueProblems.values()) {
-      for (const problem of problems) byPath.set(problem.path, problem);
-    }
-    return [...byPath.values()];
+    return this.#memory.cueProblems;
   }
 
-  /** Each remark once, however many songs of an album have it. */
   get remarks(): Problem[] {
-    const distinct = new Map<string, Problem>();
-    for (const [song, remarks] of this.#remarks) {
-      for (const { path: beside, reason } of remarks) {
-        const path = join(dirname(song), beside);
-        distinct.set(`${path}\0${reason}`, { path, reason, isRemark: true });
-      }
-    }
-    return [...distinct.values()];
+    return this.#memory.remarks;
   }
 
-  /** Loads the files from the store. @param isOver stops the loading early */
+  /** Loads the files from the saved index, or else from the store. @param isOver stops the loading early */
   async load(isOver: () => boolean): Promise<void> {
-    for await (const files of this.#options.store.outlines()) {
-      if (isOver()) return;
-      for (const file of files) this.#putInIndex(file);
-    }
+    if (this.savedIndex) this.#memory = await this.savedIndex.load(isOver);
+    else await this.#memory.readRecords(this.#options.store, isOver);
   }
 
   /** Completes the rollbacks that couldn't read the store, as happens while a database is being reopened. */
@@ -157,7 +143,7 @@ export class KnownFiles {
 
     for (const path of paths) {
       const known = await this.#storedRecord(path);
-      if (known !== undefined && this.index.get(path) === undefined) this.#putInIndex(known);
+      if (known !== undefined && this.index.get(path) === undefined) this.#memory.put(known);
     }
   }
 
@@ -242,7 +228,7 @@ export class KnownFiles {
         yield (await damagedCopiesOf(source, gone, store)).map(([stored, file]): Planned => {
           const { path } = file;
           const announce = (): Promise<void> => {
-            if (this.index.get(path)) this.#putInIndex(file);
+            if (this.index.get(path)) this.#memory.put(file);
             return this.#announce(stored, file, null);
           };
           return { paths: [path], writes: [{ path, file }], announce };
@@ -272,7 +258,7 @@ export class KnownFiles {
 
   /** Removes a file that was deleted or is unreadable. @param problem why it couldn't be read */
   forget(path: string, problem?: string, cause?: LossCause): void {
-    this.#removeFromIndex(path);
+    this.#memory.remove(path);
     if (problem !== undefined) this.problems.set(path, problem);
 
     const announce = async (before: KnownFile): Promise<void> => {
@@ -295,7 +281,7 @@ export class KnownFiles {
     const stamp = this.index.get(from);
     const problem = this.problems.get(from);
 
-    this.#removeFromIndex(from);
+    this.#memory.remove(from);
     if (problem !== undefined) this.problems.set(path, problem);
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk, lostFrom: undefined });
 
@@ -315,7 +301,7 @@ export class KnownFiles {
   /** Shows the result of a scan in the index at once, and queues it for the store. The plan then decides between three
    *  outcomes: a flawed new song is refused, a damaged file keeps its earlier record, and any other scan counts. */
   #saveScan(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
-    this.#putInIndex(found);
+    this.#memory.put(found);
 
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store, flawOf } = this.#options;
@@ -325,7 +311,7 @@ export class KnownFiles {
         const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs } = found;
         const refused = { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs, description: null, problem };
         // The file may have been forgotten meanwhile, and must not return to the index.
-        if (this.index.get(path)) this.#putInIndex(refused);
+        if (this.index.get(path)) this.#memory.put(refused);
         return { writes: [{ path, file: refused }] };
       }
 
@@ -339,7 +325,7 @@ export class KnownFiles {
           : this.#planAmongLost(before, record, hashes);
       if (!kept) return planFor(file, manifest);
 
-      if (this.index.get(file.path)) this.#putInIndex(kept);
+      if (this.index.get(file.path)) this.#memory.put(kept);
       // Only a damaged copy of a file from elsewhere changes what this path holds.
       if (kept.description?.file === before?.description?.file) return { writes: [{ path: file.path, file: kept }] };
       return planFor(kept, kept.description && (await store.manifestOf(kept.description.payload)));
@@ -383,8 +369,8 @@ export class KnownFiles {
     if (!aside && !first) return own;
 
     const announce = async (): Promise<void> => {
-      if (aside) this.#putInIndex(aside);
-      for (const { path } of replaced) if (index.lost.placeOf(path)) this.#removeFromIndex(path);
+      if (aside) this.#memory.put(aside);
+      for (const { path } of replaced) if (index.lost.placeOf(path)) this.#memory.remove(path);
 
       await own.announce?.();
       if (aside) await listener.onChanged(aside, aside, null);
@@ -425,53 +411,18 @@ export class KnownFiles {
     return (await this.#options.store.pathsOfSong(description.song)).length > 1;
   }
 
-  #removeFromIndex(path: string): void {
-    this.index.delete(path);
-    this.problems.delete(path);
-    this.#cueProblems.delete(path);
-    this.#remarks.delete(path);
-  }
-
-  #putInIndex(file: FileOutline): void {
-    const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
-    // An unknown time makes the next look at the folder read a file again whose tags were read in an older way.
-    const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
-    const song = description !== null;
-    const companionStamp = song ? companionStampOf(file, description) : undefined;
-    const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
-
-    this.index.set(path, {
-      sizeBytes,
-      mtimeMs,
-      ctimeMs,
-      inode,
-      disk,
-      sheetStamp,
-      companionStamp,
-      guestStamp,
-      lostFrom: file.lostFrom,
-      song,
-      sidecarPaths: Object.values(file.sidecars ?? {}).join('\0'),
-    });
-
-    if (file.remarks) this.#remarks.set(path, file.remarks);
-    else this.#remarks.delete(path);
-    if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
-    else this.#cueProblems.delete(path);
-    if (problem === null) this.problems.delete(path);
-    else this.problems.set(path, problem);
-  }
-
   /** If the store cannot be read, this notes the path for `finishRollbacks` and returns undefined. */
   #storedRecord(path: string): Promise<KnownFile | undefined> {
     return this.#options.store.get(path).catch(() => void this.#notRolledBack.add(path));
   }
 
   async #rollBack(paths: readonly string[], error: unknown): Promise<void> {
+    // A write that has failed may yet turn out to be stored when the database is reopened.
+    this.savedIndex?.distrust();
     for (const path of paths) {
       const known = await this.#storedRecord(path);
       this.index.delete(path);
-      if (known !== undefined) this.#putInIndex(known);
+      if (known !== undefined) this.#memory.put(known);
     }
     this.#options.onTakenBack(paths, error);
   }

@@ -8,6 +8,16 @@ const bitsOf = (id: string): number[] => [0, 6, 12].map((at) => Number.parseInt(
 export class IdFilter {
   readonly #bytes = new Uint8Array(BITS / 8);
 
+  /** A copy of the bits, for `addAll`. */
+  toWords(): Uint32Array {
+    return new Uint32Array(this.#bytes.slice().buffer);
+  }
+
+  addAll(words: Uint32Array): void {
+    const own = new Uint32Array(this.#bytes.buffer);
+    for (let i = 0; i < own.length; i++) own[i] = (own[i] ?? 0) | (words[i] ?? 0);
+  }
+
   add(id: string): void {
     for (const bit of bitsOf(id)) this.#bytes[bit >> 3] = (this.#bytes[bit >> 3] ?? 0) | (1 << (bit & 7));
   }

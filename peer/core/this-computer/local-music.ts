@@ -1,5 +1,6 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
 // the rest of the playback and sharing state that outlives a change of networks.
+import { join } from 'node:path';
 import type { Background } from '../../../lib/async/background.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { sentenceOf } from '../../../lib/errors.ts';
@@ -197,6 +198,7 @@ export class OwnMusic implements MachineMusic {
       vanishedSongsMax: this.#options.vanishedSongsMax,
       isInBackup: (path) => this.foldersInBackups.stillHas(path, { isLeftOut: true }),
       files: this.files,
+      savedIndex: { path: join(data, 'files.snapshot'), store: this.files },
       clock,
       background,
       tagEncoding,
@@ -465,7 +467,8 @@ export class OwnMusic implements MachineMusic {
   /** @returns false if this computer is stopping */
   async #readFolders(): Promise<boolean> {
     const { session } = this.#options;
-    const { catalog } = await session();
+    const { catalog, replica } = await session();
+    if (replica.salvaged && !this.#completion.hasPassed) await this.files.renewRevision();
     await catalog.loaded;
     if (!this.#completion.hasPassed) await this.#ignoreNotices.load();
     if (!this.#completion.hasPassed) this.#hadNoSongs = catalog.counts.ownSongs === 0;

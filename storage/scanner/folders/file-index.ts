@@ -1,6 +1,7 @@
 // The files that are known, by folder. The index holds enough to see what changed without asking the store, and nothing more,
 // because a library of a million files is held in memory here.
 import { basename, dirname, join, sep } from 'node:path';
+import type { Archive } from '../../library/snapshot/archive.ts';
 import type { SeenFile } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
 import { LostPaths } from './lost-paths.ts';
@@ -70,13 +71,16 @@ const STAMP_NUMBERS = 8;
 /** V8 keeps the whole of a string alive for as long as a slice of it is. */
 const detached = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
 
+/** The lists have one entry for each file. 0 stands for the sidecars of the file before. */
+type SavedFolder = readonly [folder: string, names: string[], offsets: number[], sidecarPaths: (string | 0)[]];
+
 export class FileIndex {
   readonly lost = new LostPaths();
   /** For each folder, the offsets in `#stamps` by file name. */
   readonly #folders = new FolderMap<Map<string, number>>();
-  readonly #stamps: number[] = [];
+  #stamps: number[] = [];
   /** One for each stamp. Neighbours share their string, as the songs of an album usually can. */
-  readonly #sidecarPaths: string[] = [];
+  #sidecarPaths: string[] = [];
   readonly #freeOffsets: number[] = [];
   /** Stamps refer to a disk by its position here. */
   readonly #disks: { readonly disk: string; files: number }[] = [];
@@ -87,14 +91,60 @@ export class FileIndex {
     return this.#songs;
   }
 
+  /** Saves the index, or fills an empty one. */
+  persist(archive: Archive): void {
+    const isEmpty = this.#stamps.length === 0;
+    const folders = archive.value(this.#folders.keys().map((folder) => this.#savedFolder(folder)));
+    const { buffer } = archive.array(new Uint32Array(Float64Array.from(this.#stamps).buffer));
+    const lost = archive.value(Array.from(this.lost.paths, (path) => [path, this.lost.placeOf(path)] as const));
+    archive.list(this.#freeOffsets);
+    archive.list(this.#disks);
+    this.#songs = archive.value(this.#songs);
+    if (!isEmpty) return;
+
+    const stamps = new Float64Array(buffer);
+    this.#stamps = new Array<number>(stamps.length).fill(Number.NaN);
+    for (let i = 0; i < stamps.length; i++) this.#stamps[i] = stamps[i]!;
+    this.#sidecarPaths = new Array<string>(stamps.length / STAMP_NUMBERS).fill('');
+    for (const folder of folders) this.#restoreFolder(folder);
+    for (const [i, { disk }] of this.#disks.entries()) this.#diskNumbers.set(disk, i);
+    for (const [path, place] of lost) this.lost.set(path, place);
+  }
+
+  #savedFolder(folder: string): SavedFolder {
+    const files = this.#folders.get(folder)!;
+    const offsets = [...files.values()];
+    const lists = offsets.map((at) => this.#sidecarPaths[at / STAMP_NUMBERS]!);
+    return [folder, [...files.keys()], offsets, lists.map((list, i) => (list === lists[i - 1] ? 0 : list))];
+  }
+
+  #restoreFolder([folder, names, offsets, sidecarPaths]: SavedFolder): void {
+    const files = new Map<string, number>();
+    let list = '';
+    for (let i = 0; i < names.length; i++) {
+      files.set(names[i]!, offsets[i]!);
+      if (sidecarPaths[i] !== 0) list = sidecarPaths[i] as string;
+      this.#sidecarPaths[offsets[i]! / STAMP_NUMBERS] = list;
+    }
+    this.#folders.set(folder, files);
+  }
+
   get(path: string): Stamp | undefined {
-    const at = this.#folders.get(dirname(path))?.get(basename(path));
+    return this.#stampAt(this.#folders.get(dirname(path))?.get(basename(path)), path);
+  }
+
+  /** Like `get`, and much faster for many files of one folder. @param path that of a file directly in `folder` */
+  getIn(folder: string, path: string): Stamp | undefined {
+    return this.#stampAt(this.#folders.get(folder)?.get(path.slice(folder.length + Number(!folder.endsWith(sep)))), path);
+  }
+
+  #stampAt(at: number | undefined, path: string): Stamp | undefined {
     if (at === undefined) return undefined;
     const stamps = this.#stamps;
     const diskAndSong = stamps[at + 5]!;
     const sidecarPaths = this.#sidecarPaths[at / STAMP_NUMBERS];
     const lostFrom = this.lost.placeOf(path);
-    return {
+    const stamp: { -readonly [Field in keyof Stamp]: Stamp[Field] } = {
       sizeBytes: stamps[at]!,
       mtimeMs: stamps[at + 1]!,
       ctimeMs: stamps[at + 2]!,
@@ -103,10 +153,11 @@ export class FileIndex {
       companionStamp: Number.isNaN(stamps[at + 6]) ? undefined : stamps[at + 6],
       disk: this.#disks[diskAndSong >> 1]!.disk,
       song: (diskAndSong & 1) === 1,
-      ...(!Number.isNaN(stamps[at + 7]) && { guestStamp: stamps[at + 7] }),
-      ...(sidecarPaths && { sidecarPaths }),
-      ...(lostFrom && { lostFrom }),
     };
+    if (!Number.isNaN(stamps[at + 7])) stamp.guestStamp = stamps[at + 7];
+    if (sidecarPaths) stamp.sidecarPaths = sidecarPaths;
+    if (lostFrom) stamp.lostFrom = lostFrom;
+    return stamp;
   }
 
   set(path: string, stamp: Stamp): void {

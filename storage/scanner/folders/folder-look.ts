@@ -398,7 +398,7 @@ export class FolderLook {
 
     const samples: SeenFile[] = [];
     for (const file of files) {
-      const known = index.get(file.path);
+      const known = index.getIn(folder, file.path);
       if (!known || known.lostFrom !== undefined || known.inode !== file.inode || file.isPlaceholder) return undefined;
       if (!isUnchanged(known, file) || hasOtherSheets(known, file) || hasOtherCompanions(known, file) || isOnNewDisk(known, file)) return undefined;
       if (samples.length === 0 || known.guestStamp !== undefined) samples.push(file);

@@ -2,7 +2,7 @@
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
 import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
-import { basename, dirname, extname, join, relative } from 'node:path';
+import { basename, dirname, extname, join, relative, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
 import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
@@ -232,15 +232,17 @@ export async function listFolder({ path: folder, identity, disk }: Place, entrie
   const folders: SeenFolder[] = [];
   const deadLinks: Problem[] = [];
   const unreadable: Problem[] = [];
+  // This runs for every file at each start, so it avoids `join` and `basename`.
+  const prefix = join(folder, sep);
   const look = async (entry: FolderEntry): Promise<void> => {
-    const path = join(folder, entry.name);
+    const path = prefix + entry.name;
     const link = entry.isSymbolicLink();
     try {
       const stats = await statOf(path);
       if (stats.isDirectory()) folders.push({ path, identity: identityOf(stats), link });
-      else if (stats.isFile() && isAudioName(entry.name)) {
+      else if (stats.isFile() && (entry.isFile() || isAudioName(entry.name))) {
         const isPlaceholder = isPlaceholderFile(stats);
-        if (await isLookalike(path, isPlaceholder)) return;
+        if (unsupportedFormatOf(entry.name) && (await isLookalike(path, isPlaceholder))) return;
         const isOnOtherDisk = link && String(stats.dev) !== deviceOf(identity);
         files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, isOnOtherDisk, disk });
       }
@@ -277,7 +279,7 @@ export async function listFolder({ path: folder, identity, disk }: Place, entrie
     .map((entry) => ({ name: entry.name, isFile: entry.isFile(), isLink: entry.isSymbolicLink() }));
   const artistFiles = await artistFilesIn(folder, entries.map(({ name }) => name), statOf);
   const rules = { exclusion: exclusionOf(folder, entries), ignoreFiles };
-  const listed = new Set([...shared, ...folders, ...deadLinks, ...unreadable].map(({ path }) => basename(path)));
+  const listed = new Set([...shared, ...folders, ...deadLinks, ...unreadable].map(({ path }) => path.slice(prefix.length)));
   const unscanned = entries
     .filter((entry) => entry.isFile() || entry.isSymbolicLink())
     .map(({ name }) => name)

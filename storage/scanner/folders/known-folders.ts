@@ -73,8 +73,8 @@ export class KnownFolders {
     if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     if (guestFiles?.length) this.#guestFiles.set(place.path, guestFiles);
 
-    const homeDevice = deviceOf(this.#musicFolderOf(place).identity);
-    const elsewhere = files.filter(({ device }) => String(device) !== homeDevice);
+    const homeDevice = Number(deviceOf(this.#musicFolderOf(place).identity));
+    const elsewhere = files.filter(({ device }) => device !== homeDevice);
     if (elsewhere.length > 0)
       this.#filesOnOtherDisks.set(place.path, new Map(elsewhere.map(({ device, path }) => [device, path])));
 

@@ -18,7 +18,8 @@ export class LostPaths {
   }
 
   placeOf(path: string): string | undefined {
-    return this.#places.get(path);
+    // Even an empty map would hash the path, and a look asks about every file.
+    return this.#places.size > 0 ? this.#places.get(path) : undefined;
   }
 
   /** @param place undefined if the path isn't lost */

@@ -1,5 +1,6 @@
 // Measures a restart of a heavy listener's computer, until it is quiet: CPU time, and private memory at its peak and at
-// rest. It is compared with an empty peer, and with a loop that lists and stats the same files.
+// rest. It is compared with an empty peer, with a restart that lacks the scanner's saved index, and with a loop that
+// lists and stats the same files.
 //   node bench/restart.ts [files]
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,6 +15,7 @@ import { type HeavyHouse, heavyHouse, NETWORK, withHeavyPeer } from './sweep/hea
 
 const SAMPLE_EVERY_MS = 50;
 const LOOPS = 3;
+const LOOPS_GOAL = 9;
 const LOOP = `
   const { readdirSync, statSync } = require('node:fs');
   (function walk(folder) {
@@ -57,14 +59,17 @@ try {
   const loopMs = await medianOf(LOOPS, async () => Number(execFileSync(process.execPath, ['-e', LOOP, heavy.music])));
   const large = await measureRestart(heavy);
   const small = await measureRestart(empty);
+  rmSync(join(heavy.data, 'files.snapshot'));
+  const withoutIndexMs = await withHeavyPeer(heavy, async ({ child }) => cpuMs(child));
 
   const name = `a restart with ${files.toLocaleString('en')} files`;
-  const ratio = (large.cpuMs / loopMs).toFixed(1);
+  const inLoops = (ms: number): string => `${time(ms)} (${(ms / loopMs).toFixed(1)}×)`;
   printHeader();
   printResult(
     `${name}: CPU time`,
-    `${time(large.cpuMs)} (${ratio}×)`,
-    `listing and statting them: ${time(loopMs)}; an empty peer: ${time(small.cpuMs)}`,
+    `${inLoops(large.cpuMs)}, goal ${LOOPS_GOAL}×`,
+    `listing and statting them: ${time(loopMs)}; without the saved index: ${inLoops(withoutIndexMs)}; ` +
+      `an empty peer: ${time(small.cpuMs)}`,
   );
   printResult(`${name}: peak private memory`, mebibytes(large.peakMiB), `an empty peer: ${mebibytes(small.peakMiB)}`);
   printResult(

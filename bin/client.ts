@@ -5,6 +5,7 @@ import { type IncomingMessage, request, type RequestOptions } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { json, text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
 import type { ErrorJson } from '../lib/api/fields.ts';
@@ -39,6 +40,8 @@ const ANSWER_MS = 2_000;
 const BUSY_MS = 15_000;
 /** An older mark of a start was left by a killed process, whose id may have been reused. */
 const STARTING_MS = 10 * 60_000;
+/** The pause before a request is repeated on a new computer, and between its reports of progress. */
+const JOINING_MS = { retry: 500, report: 5_000 };
 /** The server's own bound on one page of songs. */
 const PAGE_SONGS = 1_000;
 /** And on one page of events. */
@@ -67,6 +70,7 @@ export class Client {
   readonly #login: Readonly<Record<string, string>> | undefined;
   /** The name of the computer, if it is not this one. */
   readonly remoteName: string | undefined;
+  #reportedWaitAt = -Infinity;
 
   private constructor(url: string, login?: Readonly<Record<string, string>>, remoteName?: string) {
     this.url = url;
@@ -239,6 +243,20 @@ export class Client {
     return { status: answer.statusCode ?? 0, text: await text(answer) };
   }
 
+  /** Waits a moment for a new computer's first fetch, and says so. @returns false if waiting is of no use */
+  async #waitForHouse(): Promise<boolean> {
+    const { joining } = await this.api('GET /api/session');
+    if (joining?.isPaused) return false;
+
+    if (joining && performance.now() - this.#reportedWaitAt > JOINING_MS.report) {
+      this.#reportedWaitAt = performance.now();
+      const computer = this.remoteName ?? 'this computer';
+      process.stderr.write(`Waiting for ${computer} to fetch the house's library (${joining.percent}%).\n`);
+    }
+    await sleep(JOINING_MS.retry);
+    return true;
+  }
+
   async #send(
     name: RouteName,
     { signal, ...input }: AnyInput & Abortable = {},
@@ -256,6 +274,8 @@ export class Client {
     }
     if (answer.statusCode === 200) return answer;
     const { error } = (await json(answer).catch(() => ({}))) as { error?: Partial<ErrorJson['error']> };
+    if (error?.reason === 'joining' && !file && (await this.#waitForHouse()))
+      return this.#send(name, { signal, ...input });
     if (error && isUnknownRequest(error)) throw this.#needsUpdate();
     if (error?.code === 'FORBIDDEN' && !this.#login) {
       throw new PeerError(

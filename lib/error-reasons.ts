@@ -19,6 +19,7 @@ type PlainReason =
   | 'originalsOnline'
   | 'privateDataHeldBack'
   | 'hasAccounts'
+  | 'joining'
   | 'stillSyncing'
   | 'alreadyReplacing'
   | 'restoreFirst'

@@ -22,6 +22,7 @@ const all = [
   'idle-abroad',
   'paces/paces',
   'first-byte',
+  'new-computer',
   'reactions',
   'sound',
   'loudness',

@@ -6,7 +6,7 @@ import { followPageTitle } from './widgets/layout/page-title.ts';
 import './state/theme.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
-import { waitForAccess, openSession, session } from './api/session.ts';
+import { joiningHooks, waitForAccess, openSession, session } from './api/session.ts';
 import { followMediaKeys } from './state/player/media-keys.ts';
 import { lazyModule, preloadModules } from './components/lazy-module.ts';
 import { restorePlace } from './state/player/away.ts';
@@ -35,6 +35,7 @@ async function start(): Promise<void> {
 }
 
 document.documentElement.lang = language;
+joiningHooks.load = lazyModule(() => import('./api/joining.ts'));
 arriveFromMove().catch(console.warn);
 render(<App />, document.body);
 void start();

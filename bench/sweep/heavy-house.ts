@@ -23,7 +23,7 @@ export const LISTENER = 'Anna';
 export const NAMES = { podcast: 'Night Owls', library: 'Kids', longPlaylist: 'Long 0', smartPlaylist: 'Smart 0' };
 
 /** Two benchmarks that run at once would otherwise find each other's copies of the house, and merge them. */
-const GROUP = `${GROUP_BASE}:${20_000 + (process.pid % 10_000)}`;
+export const GROUP = `${GROUP_BASE}:${20_000 + (process.pid % 10_000)}`;
 const SOUND_BYTES = 2_000;
 const PLAYS = 80_000;
 const PLAYLISTS = { short: 100, long: 3, longSongs: 5_000 };
@@ -37,6 +37,8 @@ export interface HeavyHouse {
   readonly data: string;
   /** The command line that runs it. Default: this build's. */
   readonly program?: string;
+  /** Further options of `start`. */
+  readonly args?: readonly string[];
 }
 
 /** @returns how many of the songs are music */
@@ -129,11 +131,12 @@ async function allSongs(http: string): Promise<Song[]> {
 
 /** Starts a peer, and waits until it has looked at its files and done the work that follows. */
 export async function withHeavyPeer<T>(
-  { music, data, program }: HeavyHouse,
+  { music, data, program, args = [] }: HeavyHouse,
   work: (peer: Started) => Promise<T>,
   env: NodeJS.ProcessEnv = {},
 ): Promise<T> {
-  const peer = await startProgram([music, '--data', data, '--network', NETWORK, '--group', GROUP], env, [], program);
+  const options = ['--data', data, '--network', NETWORK, '--group', GROUP, ...args];
+  const peer = await startProgram([music, ...options], env, [], program);
   try {
     await peer.event('scanned');
     await untilQuiet(peer.child);

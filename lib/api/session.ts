@@ -40,6 +40,13 @@ const SessionSchema = object(
     },
     networkTags: array(text, { description: 'Two computers are in one network if they have one of these in common' }),
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
+    joining: {
+      ...object(
+        { percent: count, isPaused: { ...flag, description: 'Whether no computer is sending the rest' } },
+        { source: { ...object({ name: text, url: text }), description: 'A computer that has the rest' } },
+      ),
+      description: "Present while this computer is new, and is still fetching the house's data",
+    },
   },
 );
 export const pass = {

@@ -39,7 +39,7 @@ export async function backgroundWork({ tasks, music, session, restore, verificat
   ]);
   const parts = {
     scan: isScanning || music.hasChangesToScan,
-    replication: isWriting || replica.behind > 0 || ownRegisters.isWriting,
+    replication: isWriting || replica.behind > 0 || session.joining.isRunning || ownRegisters.isWriting,
     library: isIndexing,
     copies: copies.isWorking,
     cache: cache.chunks.isChanging,

@@ -5,6 +5,7 @@ import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Neighbourhood } from '../transport/transport.ts';
+import type { Joining } from './joining.ts';
 import type { OtherNetworks } from './other-networks.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { NetworkEffect, Replica } from './replica.ts';
@@ -17,6 +18,7 @@ export interface TrafficOptions {
   readonly replica: Replica;
   readonly neighbours: Pick<Neighbourhood, 'presence' | 'paths'>;
   readonly settled: Pick<Settled, 'pulling'>;
+  readonly joining: Pick<Joining, 'compared' | 'wantsComparison'>;
   readonly otherNetworks: Pick<OtherNetworks, 'found'>;
   /** Compares what this machine says of its songs with its disk. */
   readonly reconcile: () => Promise<void>;
@@ -135,8 +137,9 @@ export class Traffic {
     }
   }
 
-  async #pull(peer: PeerId, origin: PeerId | null): Promise<void> {
-    const { replica, neighbours, settled, log, trouble } = this.#options;
+  async #pull(peer: PeerId, wanted: PeerId | null): Promise<void> {
+    const { replica, neighbours, settled, joining, log, trouble } = this.#options;
+    const origin = wanted !== null && joining.wantsComparison(wanted) ? null : wanted;
     const startedAt = performance.now();
     const pull = { peer, origin };
     this.#forgetResolved();
@@ -147,7 +150,7 @@ export class Traffic {
     const pulled = settled.pulling(peer);
     try {
       const { operations, whole, failure } = await neighbours.paths.sync(peer, (link) =>
-        pullFrom(replica, link, origin),
+        pullFrom(replica, link, origin, (theirs) => joining.compared(peer, theirs)),
       );
       if (origin === null && whole) pulled();
       if (failure === undefined) this.#failures.succeeded(pull);

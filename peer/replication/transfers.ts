@@ -56,6 +56,10 @@ export class Transfers {
     this.#downloads = downloads;
   }
 
+  get isBusy(): boolean {
+    return this.#active.size > 0 || this.#replica.merging !== null;
+  }
+
   get progress(): TransferProgress | null {
     const { merging } = this.#replica;
     if (!merging) return [...this.#receiving.values()][0] ?? null;

@@ -2,7 +2,7 @@
 // downloads or the login for another computer.
 import { untracked } from '@preact/signals';
 import { isConnected } from './connection.ts';
-import { fetchWithFailover, isAtOwnAddress } from './machines.ts';
+import { fetchWithFailover, isLibraryHere } from './machines.ts';
 
 /**
  * Reports an address at which the browser can load a small file: the page's own computer, or else a blob. The address
@@ -10,7 +10,7 @@ import { fetchWithFailover, isAtOwnAddress } from './machines.ts';
  * @returns the effect's cleanup
  */
 export function provideAddress(path: string, onAddress: (address: string | undefined) => void): () => void {
-  if (isConnected.value && isAtOwnAddress.value) {
+  if (isConnected.value && isLibraryHere.value) {
     onAddress(location.origin + path);
     return () => undefined;
   }

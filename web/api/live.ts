@@ -5,7 +5,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { PROFILE_TOPICS, USER_DATA_TOPICS } from '../../lib/user-data/kinds.ts';
 import { type QueryOf, requestHooks, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
-import { connection, fetchWithFailover, isAtOwnAddress, watchOwnComputer } from './machines.ts';
+import { connection, fetchWithFailover, isAtOwnAddress, standIn, watchOwnComputer } from './machines.ts';
 import { SIGN } from './requests.ts';
 import { hasAccess, needsLogin, openSession, permanentName, session } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
@@ -162,13 +162,14 @@ async function nextStream(): Promise<string> {
 
 /** Reads server-sent events until the machine falls silent or this stream is no longer wanted. `EventSource` could
  *  neither log in nor go on to another machine. */
-async function follow(answer: Response, url: string): Promise<void> {
+async function follow(answer: Response, url: string, askedStandIn: string | undefined): Promise<void> {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (reader === undefined) return;
 
   const stop = (): void => void reader.cancel().catch(() => undefined);
   const wasAtOwnAddress = isAtOwnAddress.peek();
   const end = effect(() => {
+    if (standIn.value !== askedStandIn) stop();
     const hasReturned = isAtOwnAddress.value && !wasAtOwnAddress;
     if (wantedStream.value !== url || isUnreachable.value || hasReturned) stop();
   });
@@ -235,6 +236,7 @@ export async function listen(): Promise<never> {
     relay();
     const settle = (): void => void (isFirstStreamSettled.value = true);
     setTimeout(settle, FIRST_STREAM_MS);
+    const askedStandIn = standIn.peek();
     const answer = await fetchWithFailover(url, { isStream: true }).catch(() => undefined);
     if (answer?.ok && hasRead) refresh();
     settle();
@@ -244,8 +246,9 @@ export async function listen(): Promise<never> {
     else if (answer.ok) {
       relay('connected');
       const since = performance.now();
-      await follow(answer, url).catch(() => undefined);
-      if (wantedStream.peek() !== url || performance.now() - since > PAUSE_MS) continue;
+      await follow(answer, url, askedStandIn).catch(() => undefined);
+      const isOutdated = wantedStream.peek() !== url || standIn.peek() !== askedStandIn;
+      if (isOutdated || performance.now() - since > PAUSE_MS) continue;
     }
     await (isConnected.peek() ? sleep(PAUSE_MS) : until(isConnected));
   }

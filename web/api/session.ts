@@ -1,14 +1,15 @@
 // The listener of this browser, and the rights that come with the login.
-import { computed, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import { currentNameIn, findProfile, permanentNameIn } from '../../lib/user-data/profile-names.ts';
 import type { Output } from '../../lib/api/request.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import type { ProfileJson } from '../../lib/api/users.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { chosenLibrary } from './chosen-library.ts';
-import { api } from './client.ts';
+import { api, ApiError } from './client.ts';
 import { until } from './connection.ts';
 import { claimGuestActivity, NOBODY } from './guest-activity.ts';
-import { learnMachines, accessToken, networkTags } from './machines.ts';
+import { learnMachines, accessToken, networkTags, standIn } from './machines.ts';
 import { updateRecentNames } from './recent-names.ts';
 import { forgetPersonal, store, stored, storedJson } from './stored.ts';
 import { setCommand } from '../../lib/system/command.ts';
@@ -17,10 +18,12 @@ import { offline } from './offline.ts';
 
 export { NOBODY };
 
+type Session = Output<'GET /api/session'>;
+
 const STORED = 'profile';
 
 /** Undefined until a computer has responded. */
-export const session = signal<Output<'GET /api/session'> | undefined>(undefined);
+export const session = signal<Session | undefined>(undefined);
 
 /** The name that was entered in this browser, which identifies the listener on an open network. */
 const chosen = signal(stored(STORED));
@@ -92,6 +95,17 @@ const INDEXING_POLL_MS = 500;
 /** The progress of a rebuild of the library, which the app waits for before it opens. */
 export const indexingPercent = signal<number | null>(null);
 
+/** The progress of a new computer's first fetch of the house's data. */
+export const joining = signal<Session['joining']>(undefined);
+
+/** Set by main.tsx, because only a new computer's page needs these functions. */
+export const joiningHooks = {} as {
+  load(): Promise<{
+    completeSession(own: Session): Promise<[session: Session, standIn?: string]>;
+    completeStatus(theirs: StatusJson): Promise<StatusJson>;
+  }>;
+};
+
 /** Counts this page's logins, which outdate a session that was asked for before them. */
 let logins = 0;
 
@@ -100,17 +114,24 @@ export async function openSession(): Promise<void> {
   const loginsBefore = logins;
   let now = await api('GET /api/session');
   // Requests for the library would wait meanwhile, and use up the browser's connections.
-  while (now.indexingPercent !== undefined) {
+  while (now.indexingPercent !== undefined && !now.joining) {
     indexingPercent.value = now.indexingPercent;
     await new Promise((resolve) => setTimeout(resolve, INDEXING_POLL_MS));
     now = await api('GET /api/session');
   }
+
+  let other: string | undefined;
+  if (now.joining || joining.peek()) [now, other] = await (await joiningHooks.load()).completeSession(now);
   if (logins !== loginsBefore) return openSession();
 
   indexingPercent.value = null;
   if (now.command !== undefined) setCommand(now.command);
   if (now.networkTags) networkTags.value = now.networkTags;
-  session.value = now;
+  batch(() => {
+    standIn.value = other;
+    joining.value = now.joining;
+    session.value = now;
+  });
 }
 
 /**
@@ -143,8 +164,20 @@ export async function refreshMachines(): Promise<void> {
 
 /** Throws ApiError for a wrong name or password. */
 export async function logIn(name: string, password: string): Promise<void> {
-  session.value = await api('POST /api/login', { body: { name, password } });
+  const ask = () => api('POST /api/login', { body: { name, password } });
+  const login = await ask().catch(async (error: unknown) => {
+    // The computer has begun its first fetch since this page loaded, and another one may stand in for it.
+    if (!(error instanceof ApiError && error.reason === 'joining')) throw error;
+    await openSession();
+    return ask();
+  });
   logins += 1;
+
+  if (standIn.peek() === undefined) session.value = login;
+  else {
+    accessToken.value = login.pass;
+    await openSession();
+  }
 }
 
 export async function logOut(): Promise<void> {

@@ -4,9 +4,9 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { api } from './client.ts';
 import { withShownNames } from './computer-names.ts';
 import { changes } from './live.ts';
-import { sleepingComputers } from './machines.ts';
+import { sleepingComputers, standIn } from './machines.ts';
 import { oneAtATime } from './one-at-a-time.ts';
-import { hasAccess, refreshMachines, openSession } from './session.ts';
+import { hasAccess, joiningHooks, refreshMachines, openSession, session } from './session.ts';
 
 /** Its computers have the names that the app shows, which may differ from their real ones. */
 export const status = signal<StatusJson | undefined>(undefined);
@@ -44,8 +44,14 @@ export const nameOf = (id: string): string | undefined => computers.value.find((
 /** When the status was received. The ages in it are relative to this. */
 export let statusAt = 0;
 
+/** Whether the status describes a stand-in, because the page's own computer can't check this person's login yet. */
+export const isStatusOfStandIn = computed(
+  () => standIn.value !== undefined && !session.value?.open && !session.value?.machine,
+);
+
 export const refreshStatus = oneAtATime(async () => {
-  const now = await api('GET /api/status');
+  let now = await api('GET /api/status');
+  if (standIn.peek() && !isStatusOfStandIn.peek()) now = await (await joiningHooks.load()).completeStatus(now);
   statusAt = Date.now();
   status.value = withShownNames(now);
 });

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { urlOf } from '../api/client.ts';
 import { isConnected } from '../api/connection.ts';
 import { reconnections } from '../api/live.ts';
-import { fetchWithFailover, isAtOwnAddress } from '../api/machines.ts';
+import { fetchWithFailover, isLibraryHere } from '../api/machines.ts';
 import { offline } from '../api/offline.ts';
 import './cover.css';
 import { hueOf } from './hue.ts';
@@ -63,7 +63,7 @@ function PictureElsewhere({ path }: { readonly path: string }) {
 }
 
 /** Whether the page's origin is out of use. Covers depend only on this, since the list of machines changes often. */
-const isElsewhere = computed(() => !isConnected.value || !isAtOwnAddress.value);
+const isElsewhere = computed(() => !isConnected.value || !isLibraryHere.value);
 
 /** The pictures that have been shown, and so are in the browser's cache. */
 const loaded = new Set<string>();

@@ -4,12 +4,14 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import { isPart } from '../../../storage/library/grouping/parts.ts';
 import type { BackupDisks } from '../../backup-disks/backup-disks.ts';
 import type { Copies } from '../../copies/copies.ts';
+import { Joining } from '../../replication/joining.ts';
 import { OwnRegisters } from '../../replication/own-registers.ts';
 import { Settled } from '../../replication/settled.ts';
 import { Traffic } from '../../replication/traffic.ts';
 import { withAudience } from '../../transport/requests/declared.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
+import type { Views } from './views.ts';
 
 export function openOwnRegisters(
   context: SessionContext,
@@ -40,12 +42,13 @@ export function openOwnRegisters(
 export interface Sync {
   readonly traffic: Traffic;
   readonly settled: Settled;
+  readonly joining: Joining;
 }
 
 /** Passes the members' operations and state changes to the replica, and answers their sync requests. `settled` tracks
  *  the logical time up to which the order of the event log is final. */
-export function openSync(context: SessionContext & MemberParts, ownRegisters: OwnRegisters): Sync {
-  const { bootId, replica, members, neighbours, emit } = context;
+export function openSync(context: SessionContext & MemberParts & Views, ownRegisters: OwnRegisters): Sync {
+  const { bootId, replica, members, neighbours, catalog, people, emit } = context;
   const settled = new Settled({
     head: (origin, epoch) => headOf(replica.vector(origin), epoch),
     root: () => replica.root,
@@ -72,13 +75,19 @@ export function openSync(context: SessionContext & MemberParts, ownRegisters: Ow
   // If two processes have the same identity, the one with the lower boot id takes a new one.
   neighbours.on('clone', (other) => replica.feed({ kind: 'cloned', yields: bootId < other }));
 
+  const joining = new Joining({
+    ...context,
+    indexed: () => catalog.settled().then(() => people.settled()),
+    onChange: () => emit('network'),
+  });
   const traffic = new Traffic({
     ...context,
     settled,
+    joining,
     reconcile: () => ownRegisters.reconcile(),
     onNetwork: () => emit('network'),
     onProgress: () => emit('scan'),
   });
   neighbours.serve(withAudience('connected', traffic.handlers()));
-  return { traffic, settled };
+  return { traffic, settled, joining };
 }

@@ -7,6 +7,7 @@ import type { Suggestions } from '../../recommendations/suggestions.ts';
 import { mayOpenEpoch } from '../../replication/epoch-budget.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { withAudience } from '../../transport/requests/declared.ts';
+import type { Joining } from '../../replication/joining.ts';
 import type { MemberParts } from './members.ts';
 import type { SessionContext } from './stores.ts';
 
@@ -18,7 +19,7 @@ export interface RoleParts {
 
 export function openRoles(
   context: SessionContext & MemberParts,
-  later: () => { readonly suggestions: Suggestions },
+  later: () => { readonly suggestions: Suggestions; readonly joining: Joining },
 ): RoleParts {
   const { self, clock, log, store, replica, members, neighbours, closure, httpPort, httpUrl, emit, shutdown, trouble } =
     context;
@@ -42,7 +43,7 @@ export function openRoles(
     roles: () => context.allowedRoles.filter((role) => role !== 'gateway' || closure.closer === undefined),
     context: () => ({ httpPort, httpUrl }),
     processService: (role) => (role === 'recommendations' ? later().suggestions.service : undefined),
-    isSynced: () => replica.behind === 0,
+    isSynced: () => replica.behind === 0 && !later().joining.isRunning,
     links: () => [...traffic.voters].filter((peer) => neighbours.isLinked(peer)).length,
     lives: (peer) => traffic.voters.has(peer),
     ask: members.ask,

@@ -193,6 +193,7 @@ async function goOnline(session: Session, { log, trouble }: SessionContext): Pro
   await session.ownRegisters.reconcileCopies().catch(trouble("cannot compare the library with this computer's copies"));
   await session.household.load();
   await session.places.load();
+  await session.joining.load();
 
   await neighbours.listen();
   session.roles.start();

@@ -21,23 +21,28 @@ const browserOf = (request: FastifyRequest): Browser =>
 export const failoverAddresses = async ({ core, request }: Pick<Caller, 'core' | 'request'>) =>
   isHttps(request) ? [] : (await core.session()).members.webAddresses(browserOf(request));
 
+/** The other computers, at the addresses by which this request's browser reaches them. */
+export async function otherMachines(caller: Pick<Caller, 'core' | 'request'>) {
+  const local = localAddressOf(caller.request);
+  return (await failoverAddresses(caller)).map(({ id, name, host, port, tunnel }) => {
+    // Another peer on this machine may be known by an address that leads nowhere from elsewhere.
+    return { id, name, url: urlOf({ host: isLoopback(host) ? local : host, port }), ...(tunnel && { tunnel }) };
+  });
+}
+
 export const machineHandlers: Handlers<typeof machineRoutes> = {
   'GET /api/computers': ({ core }) => core.computers(),
 
   'GET /api/machines': async ({ core, access, request }) => {
-    const local = localAddressOf(request);
     const browser = browserOf(request);
-    const others = await failoverAddresses({ core, request });
+    const others = await otherMachines({ core, request });
     const visitor = await access.visitorOf(request);
     const ownUrl = `${isHttps(request) ? 'https' : 'http'}://${request.headers.host}`;
     return {
       machines: [
         // The address that the browser used works, also where a container's port is forwarded.
         { id: core.id, name: core.name, url: ownUrl, ...(browser.at === 'tunnel' && { tunnel: true }) },
-        ...others.map(({ id, name, host, port, tunnel }) => {
-          // Another peer on this machine may be known by an address that leads nowhere from elsewhere.
-          return { id, name, url: urlOf({ host: isLoopback(host) ? local : host, port }), ...(tunnel && { tunnel }) };
-        }),
+        ...others,
       ],
       pass: 'login' in visitor ? visitor.login : null,
     };

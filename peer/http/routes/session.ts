@@ -10,6 +10,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { ALLOWED_PHONE, EXPIRED_LINK } from '../../../lib/text/http-address.ts';
 import { hostnameOf, isLocalRequest } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
+import { otherMachines } from './machines.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
@@ -38,6 +39,9 @@ export async function describeSession({
   const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
   const session = await core.session().catch(() => undefined); // this route also answers while none can start
   const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
+  const progress = refused ? undefined : session?.joining.progress;
+  // Nobody can log in here yet, so even a page without a login has to learn where it can.
+  const source = progress && (await otherMachines({ core, request })).find(({ id }) => id === session?.joining.source);
 
   const user = account ? userOf(account) : null;
   const needsPerson = visitor.kind === 'machine' && (await access.needsPerson(request, 'listener').catch(() => false));
@@ -58,6 +62,7 @@ export async function describeSession({
     ...(closer && { closed: { computer: core.name, by: closer.name } }),
     ...(needsPerson && { needsPerson }),
     ...(indexingPercent !== null && { indexingPercent }),
+    ...(progress && { joining: { ...progress, ...(source && { source: { name: source.name, url: source.url } }) } }),
   };
 }
 

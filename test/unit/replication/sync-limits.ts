@@ -56,6 +56,7 @@ t.test('a peer that keeps failing is not asked at every beat, and is listed whil
     throw new PeerError('UNREADABLE', 'its disk fails');
   };
   const traffic = new Traffic({
+    joining: { compared: async () => undefined, wantsComparison: () => false },
     replica: { isInSync: () => false, feed: () => (ended += 1) },
     neighbours: { presence: { lives: () => isOnline }, paths: { sync } },
     settled: { pulling: () => () => t.fail('nothing was pulled') },

@@ -29,6 +29,7 @@ export const errorReasons: Omit<ReasonTexts, keyof typeof loginErrorReasons> = {
   privateDataHeldBack:
     'Nothing was restored. Choose “Restore private data” on the computer’s page in House, then try again.',
   hasAccounts: 'People already log in to this house. Log in as an owner, then restore the disk’s playlists.',
+  joining: 'This computer is still fetching your library. Try again later.',
   stillSyncing: 'Your library is still syncing. Try again in a moment.',
   alreadyReplacing: 'A computer is already being replaced. Wait for that to finish.',
   restoreFirst: 'Some of that computer’s songs haven’t been restored yet. Restore them first.',

@@ -46,6 +46,9 @@ export const frame = {
   pinned: 'Pinned',
   indexing: (percent: number): string => `Indexing your library (${percent}%).`,
   syncing: 'Syncing your library.',
+  joining: (percent: number): string => `This computer is fetching your library (${percent}%).`,
+  joiningMore: (computer: string): string => `Meanwhile, you can listen through ${computer}.`,
+  joiningPaused: 'Turn on another computer to continue.',
   indexingMore: 'All your music will appear when this has finished.',
 };
 

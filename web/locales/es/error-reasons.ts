@@ -28,6 +28,7 @@ export const errorReasons: Texts['errorReasons'] = {
   privateDataHeldBack:
     'No se ha restaurado nada. Elige antes «Restaurar datos privados» en la página del ordenador, en Casa.',
   hasAccounts: 'En esta casa ya se inicia sesión. Entra como propietario y restaura las listas del disco.',
+  joining: 'Este ordenador aún está recibiendo tu biblioteca. Vuelve a intentarlo más tarde.',
   stillSyncing: 'Tu biblioteca aún se está sincronizando. Vuelve a intentarlo en un momento.',
   alreadyReplacing: 'Ya se está sustituyendo un ordenador. Espera a que termine.',
   restoreFirst: 'Aún quedan canciones de ese ordenador por restaurar. Restáuralas primero.',

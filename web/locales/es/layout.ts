@@ -45,6 +45,9 @@ export const frame: Texts['frame'] = {
   pinned: 'Fijada',
   indexing: (percent) => `Indexando tu biblioteca (${percent} %).`,
   syncing: 'Sincronizando tu biblioteca.',
+  joining: (percent) => `Este ordenador está recibiendo tu biblioteca (${percent} %).`,
+  joiningMore: (computer) => `Mientras tanto, puedes escuchar a través de ${computer}.`,
+  joiningPaused: 'Enciende otro ordenador para continuar.',
   indexingMore: 'Toda tu música aparecerá cuando termine.',
 };
 

@@ -5,6 +5,7 @@ import { recentNames, rememberName } from '../../api/recent-names.ts';
 import { logIn } from '../../api/session.ts';
 import { Icon } from '../../components/icon.tsx';
 import { hueOf } from '../../components/hue.ts';
+import { JoiningBanner } from '../../widgets/layout/indexing-banner.tsx';
 import './login.css';
 import { login as words } from '../../locales/texts.ts';
 import { command } from '../../../lib/system/command.ts';
@@ -68,6 +69,7 @@ export function Login() {
         </fieldset>
       </div>
       <div class="porch-step night">
+        <JoiningBanner />
         <form class="porch-form" onSubmit={(event) => void enter(event)}>
           {chosen.value === null && (
             <label>

@@ -2,7 +2,7 @@
 // and for phones that stop Web Audio when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
-import { isAtOwnAddress, isUnresponsive, markUnresponsive } from '../../api/machines.ts';
+import { isLibraryHere, isUnresponsive, markUnresponsive } from '../../api/machines.ts';
 import { Amplifier } from './amplifier.ts';
 import type { Bitrates } from './bitrates.ts';
 import { fetchAudio, needsConversion, storedAudioOf } from './conversion.ts';
@@ -156,7 +156,7 @@ export class ElementBackend implements Backend {
 
     const stored = storedAudioOf(song);
     if (stored) this.#open(URL.createObjectURL(stored.blob));
-    else if (isAtOwnAddress.peek() && !needsConversion(song) && !this.#stream)
+    else if (isLibraryHere.peek() && !needsConversion(song) && !this.#stream)
       this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else {
       // Until the new address is known, the element would keep the sound and position of the previous song.

@@ -1,7 +1,7 @@
 // What a music app asks of a Subsonic server when it syncs, browses and plays. Every answer is checked.
 import assert from 'node:assert/strict';
-import { get } from 'node:http';
 import { crc32 } from 'node:zlib';
+import { send } from '../http.ts';
 import { download, downloadJson } from '../scale/cost.ts';
 import type { AppPath } from '../scale/requests.ts';
 import { searchWords } from '../scale/songs.ts';
@@ -104,11 +104,8 @@ export async function streamAlbum({ urlOf }: Server, { songIds, songs }: ServedA
     assert.equal(await checksumAt(urlOf('stream', { id: songIds[i]!, format: 'raw' })), checksum);
 }
 
-const checksumAt = (url: string): Promise<number> =>
-  new Promise((resolve, reject) => {
-    get(url, (response) => {
-      let checksum = 0;
-      response.on('data', (chunk: Buffer) => (checksum = crc32(chunk, checksum)));
-      response.on('end', () => resolve(checksum)).on('error', reject);
-    }).on('error', reject);
-  });
+async function checksumAt(url: string): Promise<number> {
+  let checksum = 0;
+  for await (const chunk of await send(url)) checksum = crc32(chunk, checksum);
+  return checksum;
+}

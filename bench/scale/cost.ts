@@ -1,24 +1,16 @@
 // Measures the CPU time that a server spends on requests. Unlike wall time, it leaves out the client and other load.
-import { Agent, get } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { quantile } from '../figures.ts';
+import { send } from '../http.ts';
 import { cpuMs, type Measured } from './usage.ts';
 
-const agent = new Agent({ keepAlive: true });
-
 /** @throws if the server refuses, so that an error is never measured in place of an answer */
-export const download = (url: string): Promise<Buffer> =>
-  new Promise((resolve, reject) => {
-    get(url, { agent }, (response) => {
-      const chunks: Buffer[] = [];
-      response.on('data', (chunk: Buffer) => chunks.push(chunk)).on('error', reject);
-      response.on('end', () => {
-        const body = Buffer.concat(chunks);
-        if (response.statusCode === 200 && !body.subarray(0, 50).includes('"failed"')) resolve(body);
-        else reject(new Error(`${url}: ${response.statusCode} ${body.subarray(0, 300)}`));
-      });
-    }).on('error', reject);
-  });
+export async function download(url: string): Promise<Buffer> {
+  const response = await send(url);
+  const body = Buffer.concat(await response.toArray());
+  if (response.statusCode === 200 && !body.subarray(0, 50).includes('"failed"')) return body;
+  throw new Error(`${url}: ${response.statusCode} ${body.subarray(0, 300)}`);
+}
 
 export const downloadJson = async <T>(url: string): Promise<T> => JSON.parse((await download(url)).toString()) as T;
 

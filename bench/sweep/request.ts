@@ -1,6 +1,6 @@
 // A request of the sweep, and how it is sent.
-import { Agent, request as send } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { send } from '../http.ts';
 
 export interface SweepRequest {
   /** The route or call, and what tells this request from its others. */
@@ -24,21 +24,14 @@ export interface Answer {
   readonly body: Buffer;
 }
 
-const agent = new Agent({ keepAlive: true });
-
-export function ask(http: string, token: string, request: SweepRequest, call: number): Promise<Answer> {
+export async function ask(http: string, token: string, request: SweepRequest, call: number): Promise<Answer> {
   const { method, path, body } = request.prepare(call);
   const headers = {
     authorization: `Bearer ${token}`,
     ...(body !== undefined && { 'content-type': 'application/json' }),
   };
-  return new Promise((resolve, reject) => {
-    const outgoing = send(http + path, { method, headers, agent }, (response) => {
-      buffer(response).then((bytes) => {
-        const isRefused = (response.statusCode ?? 0) >= 400 || bytes.subarray(0, 150).includes('"failed"');
-        resolve({ isRefused, isBusy: isRefused && bytes.includes('too many changes'), body: bytes });
-      }, reject);
-    });
-    outgoing.on('error', reject).end(body);
-  });
+  const response = await send(http + path, { method, headers }, body);
+  const bytes = await buffer(response);
+  const isRefused = (response.statusCode ?? 0) >= 400 || bytes.subarray(0, 150).includes('"failed"');
+  return { isRefused, isBusy: isRefused && bytes.includes('too many changes'), body: bytes };
 }

@@ -1,10 +1,10 @@
 // Measures a grid of covers: on the computer that has them, after its restart, and on another computer.
-import { get } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Lab } from '../../test/lab/lab.ts';
 import { apiOf, NO_COPIES, type Peer, startPeer, status } from '../../test/lab/peers.ts';
 import { until } from '../../test/lab/until.ts';
+import { send } from '../http.ts';
 import { mebibytes, megabytes, printResult, time } from '../rows.ts';
 import { costOfOne, untilQuiet } from '../scale/cost.ts';
 import { privateMiB, processTree } from '../scale/usage.ts';
@@ -18,15 +18,11 @@ const REST_SECONDS_MAX = 35;
 async function gridOn(peer: Peer): Promise<number> {
   const { socket: socketPath } = await apiOf(peer);
   const headers = { host: `127.0.0.1:${new URL(peer.http).port}` };
-  return showGrid(
-    (path) =>
-      new Promise((resolve, reject) => {
-        get({ socketPath, path, headers }, (response) => {
-          if (response.statusCode === 200) resolve(buffer(response));
-          else reject(new Error(`${path}: ${response.statusCode}`));
-        }).on('error', reject);
-      }),
-  );
+  return showGrid(async (path) => {
+    const response = await send(`http://localhost${path}`, { socketPath, headers });
+    if (response.statusCode !== 200) throw new Error(`${path}: ${response.statusCode}`);
+    return buffer(response);
+  });
 }
 
 export async function measureCovers(fixtures: Fixtures): Promise<void> {

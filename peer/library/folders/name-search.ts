@@ -20,7 +20,8 @@ const FOLDERS_PER_STEP = 1_024;
 const TRACK_NUMBER = /^(?:\d{1,2}[-.])?\d{1,3}(?:[ ._-]+|$)/;
 const NO_WORDS: NameWords = { own: '', tags: '' };
 
-const wantedIn = (query: string): Wanted => wantedWords(query).map((spellings) => spellings.map((word) => ` ${word}`));
+const wantedIn = (query: string): Wanted =>
+  wantedWords(query).map((spellings) => Array.from(new Set(spellings), (word) => ` ${word}`));
 
 function hasWord(text: string, spellings: readonly string[]): boolean {
   for (const word of spellings) if (text.includes(word)) return true;

@@ -69,6 +69,14 @@ interface Findings<T extends Finds> {
   readonly triedTypos: boolean;
 }
 
+/** What a search among all songs came to. */
+interface Outcome {
+  readonly findsAny: boolean;
+  readonly despiteTypos: readonly number[];
+}
+
+/** Enough for a query and its plainer readings. */
+const OUTCOMES_MAX = 8;
 /** Fewer answers than this, and words with typing errors are accepted after them. */
 const FEW = 5;
 /** Releases fit 2^28 many times over; a rank and a distance share one exact number. */
@@ -104,7 +112,9 @@ export class SongIndex {
   };
   #version = 0;
   /** Albums and artists are searched right after the songs, and shouldn't repeat that search for `foundDespiteTypos`. */
-  #latest: { readonly words: string; readonly version: number; readonly total: number; readonly despiteTypos: readonly number[] } | undefined;
+  readonly #outcomes = new Map<string, Outcome>();
+  /** Whether `only` has kept a candidate out of the running search. */
+  #isNarrowed = false;
   /** The numbers of the songs that were put or deleted. */
   readonly changes = new ChangeLog<number>(this.#version);
 
@@ -182,14 +192,18 @@ export class SongIndex {
     if (terms.length === 0)
       return { ids: this.#releases.page(first, count).map((song) => this.#songs.idOf(song)), total: this.songs };
 
+    this.#isNarrowed = false;
     const { kept, found, triedTypos } = this.#findBest(
       terms,
       () => new Best(Math.max(first + count, SPELLING_SONGS), this.#compareWithinRelease),
       only,
     );
     const songs = kept.drain();
-    if (!only)
-      this.#latest = { words, version: this.#version, total: found, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
+    // If some of the songs are enough to need no typos, so are all of them.
+    if (!this.#isNarrowed || (found > 0 && !triedTypos)) {
+      if (this.#outcomes.size === OUTCOMES_MAX) this.#outcomes.delete(this.#outcomes.keys().next().value as string);
+      this.#outcomes.set(words, { findsAny: found > 0, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] });
+    }
     return { ids: songs.slice(first, first + count).map((song) => this.#songs.idOf(song)), total: found };
   }
 
@@ -200,14 +214,12 @@ export class SongIndex {
 
   /** Whether `find` finds any song. This costs nothing right after a search for the same words. */
   finds(words: string): boolean {
-    return this.#outcomeOf(words).total > 0;
+    return this.#outcomeOf(words).findsAny;
   }
 
-  #outcomeOf(words: string): { readonly total: number; readonly despiteTypos: readonly number[] } {
-    const remembered = () =>
-      this.#latest?.words === words && this.#latest.version === this.#version ? this.#latest : undefined;
-    if (remembered() === undefined) this.find(words, { limit: 0 });
-    return remembered() ?? { total: 0, despiteTypos: [] };
+  #outcomeOf(words: string): Outcome {
+    if (!this.#outcomes.has(words)) this.find(words, { limit: 0 });
+    return this.#outcomes.get(words) ?? { findsAny: false, despiteTypos: [] };
   }
 
   /** The words with a space more or less, as far as names of albums or artists are written that way. */
@@ -239,6 +251,7 @@ export class SongIndex {
   }
 
   #changed(song: number): void {
+    if (this.#outcomes.size > 0) this.#outcomes.clear();
     this.changes.note(song);
     this.changes.commit(++this.#version);
   }
@@ -362,7 +375,10 @@ export class SongIndex {
     });
     const { ranks } = this.#releases;
     const candidates = this.#candidates(matches, works, inTitle);
-    if (only) candidates.intersect(only);
+    if (only && !candidates.isSubsetOf(only)) {
+      this.#isNarrowed = true;
+      candidates.intersect(only);
+    }
     let found = 0;
     candidates.forEach((song) => {
       const release = this.#songs.releaseOf(song);

@@ -30,6 +30,12 @@ export class SongSet {
     for (let i = 0; i < this.#bits.length; i++) this.#bits[i] = (this.#bits[i] as number) & (others.#bits[i] as number);
   }
 
+  /** Whether `others` has all of these songs. */
+  isSubsetOf(others: SongSet): boolean {
+    for (let i = 0; i < this.#bits.length; i++) if ((this.#bits[i] as number) & ~(others.#bits[i] as number)) return false;
+    return true;
+  }
+
   /** Adds all numbers below `end`. */
   addUntil(end: number): void {
     this.#bits.fill(0xffff_ffff, 0, end >>> 5);

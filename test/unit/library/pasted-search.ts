@@ -3,7 +3,8 @@ import t from 'tap';
 import { plainerQueries, withRetries } from '../../../lib/music/plainer-query.ts';
 import { SongLookup } from '../../../peer/library/song-lookup.ts';
 import { findNamed } from '../../../storage/library/search/find-named.ts';
-import { file, libraryWith } from '../../fixtures/parts/library.ts';
+import { SongSet } from '../../../storage/library/search/song-set.ts';
+import { file, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
 import { webModules } from '../../fixtures/parts/web-module.ts';
 
 const SONGS = [
@@ -64,6 +65,33 @@ t.test('albums are found likewise, unless the query finds a song as it is', asyn
   const albums = (query: string): string[] => findNamed(library.albums('name'), query, library).map(({ name }) => name);
   t.strictSame(albums('Outland (Deluxe Edition) by The Wardens'), ['Outland']);
   t.strictSame(albums('stay by me'), []);
+});
+
+t.test('the search for albums repeats no search for songs, whatever its readings or limit', async (t) => {
+  const own = libraryWith(SONGS.map((tags) => file(tags.title, tags)));
+  const { index } = own;
+  const only = new SongSet(index.parts.songs.end);
+  only.add(index.parts.songs.find(file('Velvet').song));
+  const searches = t.capture(index, 'find', index.find);
+  const searchedBy = (query: string, among?: SongSet): unknown[] => {
+    withRetries(
+      query,
+      (words) => index.find(words, { limit: 10 }, among),
+      ({ total }) => total,
+    );
+    searches();
+    findNamed(own.albums('name'), query, own);
+    return searches().map(({ args }) => args[0]);
+  };
+
+  t.strictSame(searchedBy('quagga by nobody (remastered)'), []);
+  t.strictSame(searchedBy('velvet', only), []);
+  t.strictSame(searchedBy('rosanne', only), ['rosanne'], 'unless the limit has kept a song out');
+  t.ok(index.finds('rosanne'));
+
+  t.notOk(index.finds('quagga'));
+  putFiles(own, file('Quagga').song, [file('Quagga')]);
+  t.ok(index.finds('quagga'), 'or the songs have changed');
 });
 
 t.test('a search that finds something runs once, and so does an ordinary one that finds nothing', async (t) => {

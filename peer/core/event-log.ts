@@ -64,8 +64,9 @@ export class EventLogApi {
     this.#options = options;
   }
 
-  /** @param shows whether the reader may see an event. Default: all events. */
-  async read(query: LogQuery, shows?: (event: EventFacts) => boolean): Promise<LogJson> {
+  /** @param shows whether the reader may see an event. Default: all events.
+   *  @param mayShowKey false if the key alone tells that the reader may not, which saves reading the event */
+  async read(query: LogQuery, shows?: (event: EventFacts) => boolean, mayShowKey?: (key: string) => boolean): Promise<LogJson> {
     const { eventLog, settledTime: settled, people } = await this.#options.session();
     await people.settled();
     const told = async (events: readonly Operation[]): Promise<EventJson[]> => {
@@ -77,7 +78,7 @@ export class EventLogApi {
       return shown;
     };
     if (query.kind === 'last') {
-      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, people.playlists, shows) });
+      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, people.playlists, shows, mayShowKey) });
       const next = events[0] ? stampToText(events[0]) : null;
       return { events: (await told(events)).reverse(), next, settled, previous: end && stampToText(end) };
     }
@@ -142,13 +143,14 @@ export function withDeletion<Event extends Pick<EventFacts, 'kind' | 'at'> & Rea
   return { ...event, playlistName: playlist.name, at: new Date(at).toJSON(), ...(by && { profile: by }) };
 }
 
-function filterOf({ kinds, profile, peer }: LogChoice, playlists: Playlists, shows?: (event: EventFacts) => boolean): EventFilter | undefined {
+function filterOf({ kinds, profile, peer }: LogChoice, playlists: Playlists, shows?: (event: EventFacts) => boolean, mayShowKey?: (key: string) => boolean): EventFilter | undefined {
   if (kinds === undefined && profile === undefined && peer === undefined && shows === undefined) return undefined;
   const isOf = (facts: EventFacts): boolean => profile === undefined || facts['profile'] === profile;
   return {
     mayHave({ origin, key }) {
       if (kinds && !kinds.includes(kindOf(key))) return false;
       if (peer !== undefined && origin !== peer && isUserData(key)) return false;
+      if (mayShowKey?.(key) === false) return false;
       if (profile === undefined) return true;
       // Most keys name the person. The values of the others do.
       const parts = describeEvent({ key, value: null });

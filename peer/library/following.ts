@@ -15,8 +15,31 @@ export interface Follower<T> {
 
 /** Keeps one value for each library. */
 export function following<T>(follower: Follower<T>): (library: Library) => T {
-  const cached = followingByKey<T>(1);
-  return (library) => cached(library, '', follower);
+  const all = new WeakMap<Library, Known<T>>();
+  return (library) => upToDate(all, library, library, follower);
+}
+
+interface Known<T> {
+  readonly version: number;
+  readonly value: T;
+}
+
+interface Store<Key, T> {
+  get(key: Key): Known<T> | undefined;
+  set(key: Key, known: Known<T>): unknown;
+  delete(key: Key): unknown;
+}
+
+function upToDate<Key, T>(values: Store<Key, T>, key: Key, library: Library, follower: Follower<T>): T {
+  const known = values.get(key);
+  if (known?.version === library.version) return known.value;
+
+  // An update that throws must not leave a value that is half changed.
+  values.delete(key);
+  const changes = known && library.changesSince(known.version);
+  const value = known && changes ? follower.update(known.value, changes, library) : follower.build(library);
+  values.set(key, { version: library.version, value });
+  return value;
 }
 
 /** Like `following`, for a value that takes too long to build without a pause. Await `prepare` before calling `of`. */
@@ -27,7 +50,7 @@ export function followingInSteps<T>({
   readonly prepare: (library: Library) => Promise<void>;
   readonly of: (library: Library) => T;
 } {
-  const values = new WeakMap<Library, { readonly version: number; readonly value: T }>();
+  const values = new WeakMap<Library, Known<T>>();
   const builds = new WeakMap<Library, Promise<void>>();
 
   async function rebuild(library: Library): Promise<void> {
@@ -58,18 +81,10 @@ export function followingInSteps<T>({
 
 /** Keeps a value for each library and key. Keys come from requests, so only the most recently used values are kept. */
 export function followingByKey<T>(keysMax: number): (library: Library, key: string, follower: Follower<T>) => T {
-  const all = new WeakMap<Library, LRUCache<string, { readonly version: number; readonly value: T }>>();
-  return (library, key, { build, update }) => {
+  const all = new WeakMap<Library, LRUCache<string, Known<T>>>();
+  return (library, key, follower) => {
     const values = all.getOrInsertComputed(library, () => new LRUCache({ max: keysMax }));
-    const known = values.get(key);
-    if (known?.version === library.version) return known.value;
-
-    // An update that throws must not leave a value that is half changed.
-    values.delete(key);
-    const changes = known && library.changesSince(known.version);
-    const value = known && changes ? update(known.value, changes, library) : build(library);
-    values.set(key, { version: library.version, value });
-    return value;
+    return upToDate(values, key, library, follower);
   };
 }
 

@@ -10,6 +10,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import { type TimesOfSongs, UNDATED_BEFORE } from '../user-data/play.ts';
 import { toAlbumJson, toArtistJson } from './album-json.ts';
 import { scopeKey } from './libraries.ts';
+import { listedPlays } from './listed-plays.ts';
 import { albumCounter, countWithin, type Period, tally, totalsCounter } from './play-tallies.ts';
 import { type Scope, songWithin } from './scope.ts';
 import { type SongJsonOptions, toSongJson } from './song-json.ts';
@@ -114,7 +115,8 @@ export async function mostPlayedIn(
 
   const isListed = (id: SongId): boolean => library.song(id) !== undefined && listedAs(id) !== undefined;
   const songs = new Ranking<SongId>({ limit, idOf: (id) => id, isListed });
-  byRecording.forEach((times, id) => songs.offer(id, countWithin(times, period)));
+  const listed = await listedPlays(library, scope.listed, { name: `own ${person}`, history: byRecording });
+  listed.forEach((times, id) => songs.offer(id, countWithin(times, period)));
 
   return {
     plays: totals.plays,

@@ -45,7 +45,7 @@ export function songWithin(library: Library, limit: LibraryScope | undefined, id
     const song = library.song(one);
     return song !== undefined && librariesOfTrack(library, song).some((each) => allowed.includes(each));
   };
-  return isAllowed(id) ? id : library.recordings.tracksOf(id).find(isAllowed);
+  return isAllowed(id) ? id : library.recordings.tracksOf(id).find((track) => track !== id && isAllowed(track));
 }
 
 /** Whether a song, album, artist or genre has music within a limit. Music that has left the library is within none. */

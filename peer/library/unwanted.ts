@@ -1,9 +1,10 @@
 // Decides which songs and albums are left out when the program picks music for a person. Shuffle, radio, mixes,
 // autoplay and random lists all ask here.
+import { SetUnion } from '../../lib/collections/set-union.ts';
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import { MUSIC } from '../../lib/music/libraries.ts';
-import type { Album } from '../../storage/library/album-artist-genre.ts';
+import type { Album, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { genreIdOf } from '../../storage/library/names.ts';
 import { musicOn, originalsOf } from '../../storage/library/originals.ts';
@@ -66,7 +67,7 @@ async function tracksIn(
 interface Lookups {
   readonly state: string;
   readonly tracksByComputers: Map<string, readonly SongId[]>;
-  readonly tracksOutside: Map<string, readonly SongId[]>;
+  readonly recordingsOutside: Map<string, ReadonlySet<SongId>>;
   /** Each of these tracks is the only one of its recording, and shares its id. */
   readonly soleTracks: Set<SongId>;
 }
@@ -77,7 +78,7 @@ function lookupsIn(library: Library): Lookups {
   const state = `${library.version} ${library.filesVersion} ${library.recordings.version}`;
   let known = lookups.get(library);
   if (known?.state !== state)
-    known = { state, tracksByComputers: new Map(), tracksOutside: new Map(), soleTracks: new Set() };
+    known = { state, tracksByComputers: new Map(), recordingsOutside: new Map(), soleTracks: new Set() };
   lookups.set(library, known);
   return known;
 }
@@ -99,17 +100,19 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
 const hasEverything = ({ ids }: LibraryScope, library: Library): boolean =>
   !ids || (library.named.isEmpty && BUILT_IN.every((id) => ids.includes(id)));
 
-function tracksOutside(scope: LibraryScope, library: Library): readonly SongId[] {
-  if (hasEverything(scope, library)) return [];
+/** The recordings that have no track in some libraries. */
+function recordingsOutside(scope: LibraryScope, library: Library): ReadonlySet<SongId> {
+  if (hasEverything(scope, library)) return new Set();
 
-  const find = (): SongId[] => {
+  const find = (): Set<SongId> => {
     const isCovered = within(library, scope).track;
     const rows = coversMusic(scope)
       ? [...tracksApart(library).keys()].filter((row) => !isCovered(library.glanceAtRow(row)))
       : library.rowsWhere((track) => !isCovered(track));
-    return Array.from(rows, (row) => library.idAt(row));
+    const tracks = new Set(Array.from(rows, (row) => library.idAt(row)));
+    return new Set(recordingsWithOnly(tracks, (track) => tracks.has(track), library));
   };
-  const known = lookupsIn(library).tracksOutside;
+  const known = lookupsIn(library).recordingsOutside;
   return known.getOrInsertComputed(scopeKey(scope), find);
 }
 
@@ -132,8 +135,12 @@ export function librariesToPickFrom(
   return { ids: ids.includes(MUSIC) ? BUILT_IN.filter(isAllowed) : ids.sort((a, b) => a - b) };
 }
 
-/** Yields the recordings that have nothing but these tracks. */
-function* recordingsWithOnly(tracks: ReadonlySet<SongId>, library: Library): Generator<SongId> {
+/** Yields the recordings of some tracks that are left out, unless they have another track that isn't. */
+function* recordingsWithOnly(
+  tracks: Iterable<SongId>,
+  isLeftOut: (track: SongId) => boolean,
+  library: Library,
+): Generator<SongId> {
   const { soleTracks } = lookupsIn(library);
   for (const track of tracks) {
     if (soleTracks.has(track)) {
@@ -144,7 +151,7 @@ function* recordingsWithOnly(tracks: ReadonlySet<SongId>, library: Library): Gen
     const id = library.recordings.idOf(track);
     const all = library.recordings.tracksOf(track);
     if (id === track && all.every((one) => one === track)) soleTracks.add(track);
-    if (all.every((one) => tracks.has(one))) yield id;
+    if (all.every(isLeftOut)) yield id;
   }
 }
 
@@ -200,7 +207,6 @@ export class Unwanted {
   readonly #leftOut: LeftOut;
   readonly #library: Library;
   readonly #isCovered: ScopeTests['track'] | undefined;
-  #recordings: ReadonlySet<SongId> | undefined;
 
   /** @param profile undefined to leave out nothing but other libraries */
   static async of(
@@ -221,17 +227,26 @@ export class Unwanted {
     this.#isCovered = hasEverything(leftOut.libraries, library) ? undefined : within(library, leftOut.libraries).track;
   }
 
-  /** The recordings that may not be picked from any album. For a small library these are nearly all songs, so prefer
-   *  `hasRecording`. */
-  get recordings(): ReadonlySet<SongId> {
-    if (this.#recordings) return this.#recordings;
+  /** The recordings that may not be picked from any album. For a small library these are nearly all songs, which
+   *  are listed again after each change to the library, so prefer `hasRecording`. */
+  get recordings(): SetUnion<SongId> {
     const { refused, hidden, libraries } = this.#leftOut;
-    const tracks = new Set(hidden);
-    for (const id of tracksOutside(libraries, this.#library)) tracks.add(id);
+    const wholeHidden = new Set(recordingsWithOnly(hidden, (track) => this.#hasTrack(track), this.#library));
+    return new SetUnion(recordingsOutside(libraries, this.#library), refused, wholeHidden);
+  }
 
-    const recordings = new Set(refused);
-    for (const id of recordingsWithOnly(tracks, this.#library)) recordings.add(id);
-    return (this.#recordings = recordings);
+  /** The tracks that stand for the recordings of a library other than Music, in the order of `Library.songs`.
+   *  @returns undefined if Music is among the libraries, so that nearly any track may be picked */
+  candidates(): LibrarySong[] | undefined {
+    const library = this.#library;
+    if (!this.#isCovered || coversMusic(this.#leftOut.libraries)) return undefined;
+
+    const rows = new Set<number>();
+    for (const row of tracksApart(library).keys()) {
+      if (!this.#isCovered(library.glanceAtRow(row))) continue;
+      rows.add(library.song(library.recordings.idOf(library.idAt(row)))?.row ?? row);
+    }
+    return [...new Uint32Array(rows).sort()].flatMap((row) => library.trackAt(row) ?? []);
   }
 
   /** Whether a song may not be picked from any album. */

@@ -5,6 +5,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type LibraryScope, scopeKey } from '../library/libraries.ts';
+import { listedPlays } from '../library/listed-plays.ts';
 import { countWithin, tally, totalsCounter } from '../library/play-tallies.ts';
 import { songWithin } from '../library/scope.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
@@ -47,6 +48,7 @@ export async function chartsOf(
 
   const filter = `${computer ? `${computer} ${library.filesVersion}` : ''} ${scopeKey(libraries)}`;
   const artistsByPerson = new Map<Profile, ReadonlyMap<Artist, number>>();
+  const songsByPerson = new Map<Profile, TimesOfSongs>();
   let plays = 0;
   let durationMs = 0;
   for (const [person, history] of histories) {
@@ -54,12 +56,13 @@ export async function chartsOf(
     plays += totals.plays;
     durationMs += totals.durationMs;
     artistsByPerson.set(person, totals.artists);
+    songsByPerson.set(person, await listedPlays(library, libraries, { name: `shared ${person}`, history }));
   }
 
   return {
     plays,
     durationMs,
-    songs: mostPlayed(histories, (times) => countWithin(times, period), {
+    songs: mostPlayed(songsByPerson, (times) => countWithin(times, period), {
       limit,
       idOf: (id) => id,
       isListed: (id) => library.song(id) !== undefined && listedAs(id) !== undefined,

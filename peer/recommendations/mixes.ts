@@ -1,4 +1,5 @@
 // The mixes of one person for one day. The same day, person and history make the same mixes.
+import { SetUnion } from '../../lib/collections/set-union.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import { shuffle } from '../../lib/music/queue-edits.ts';
@@ -172,7 +173,7 @@ function similarSongs(
   const taste = draw(songs.filter((song) => !unwanted.has(song)).slice(0, SEEDS.all), SEEDS.today, random);
   if (taste.length === 0) return { songs: [], like: [] };
 
-  const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
+  const ranked = rank({ like: taste, without: new SetUnion(new Set([...songs, ...without]), unwanted) }, sources);
   const candidates = shuffleTop(ranked, { choice: CANDIDATES, spread: 0.1, random }).map(({ song }) => song);
   const found = diversify(candidates, { count: SONGS_PER_MIX - own });
   const theirs = taste.flatMap((song) => library.song(song) ?? []).filter(isWanted(person));

@@ -1,4 +1,5 @@
 // Songs that lead from one song to another, each a little less like the first and more like the last.
+import { type SetOrUnion, SetUnion } from '../../lib/collections/set-union.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
@@ -21,7 +22,7 @@ export function pathBetween(
     count,
     sources,
     unwanted,
-  }: { readonly count: number; readonly sources: Sources; readonly unwanted: ReadonlySet<SongId> },
+  }: { readonly count: number; readonly sources: Sources; readonly unwanted: SetOrUnion<SongId> },
 ): Suggested[] {
   const steps =
     stepsBySound({ from, to }, { count, sources, unwanted }) ?? stepsByTags({ from, to }, { count, sources, unwanted });
@@ -41,12 +42,14 @@ function stepsBySound(
   const begin = sounds.of(from);
   const end = sounds.of(to);
   if (begin === undefined || end === undefined) return undefined;
+
   const nearest = sounds.nearestBetween(begin, end);
-  const taken = new Set([from, to, ...unwanted]);
+  const taken = new Set([from, to]);
+  const without = new SetUnion(taken, unwanted);
   // The two ends come first, so that `diversify` takes them into account. They are cut off at the end.
   const row = [from, to].flatMap((song) => library.song(song) ?? []);
   for (let step = 1; step < count - 1; step++) {
-    const near = nearest(step / (count - 1), CHOICE, taken).flatMap(({ song }) => library.song(song) ?? []);
+    const near = nearest(step / (count - 1), CHOICE, without).flatMap(({ song }) => library.song(song) ?? []);
     const [next] = diversify(near.filter(isHere), { count: 1, before: row });
     if (next === undefined) break;
     taken.add(next.id);
@@ -59,7 +62,7 @@ function stepsBySound(
 function stepsByTags({ from, to }: Ends, { count, sources, unwanted }: Options): SongId[] {
   const half = (count - 2) / 2;
   const nearTo = (end: SongId, some: number, before: readonly Track[]): Track[] => {
-    const without = new Set([from, to, ...unwanted, ...before.map(({ id }) => id)]);
+    const without = new SetUnion(new Set([from, to, ...before.map(({ id }) => id)]), unwanted);
     return diversify(
       rank({ like: [end], without }, sources).map(({ song }) => song),
       { count: some, before },

@@ -1,5 +1,6 @@
 // Chooses the next songs of a radio. It keeps no state: the caller says what was heard, liked and skipped so far, so
 // any machine can continue the radio.
+import { type SetOrUnion, SetUnion } from '../../lib/collections/set-union.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Random } from '../../lib/random.ts';
 import { draw, shuffleTop } from './chance.ts';
@@ -18,7 +19,7 @@ export interface RadioState {
   /** From 0, which stays close to the seeds, to 1, which strays far from them. */
   readonly far: number;
   /** Songs that the listener never wants, or always skips. */
-  readonly unwanted: ReadonlySet<SongId>;
+  readonly unwanted: SetOrUnion<SongId>;
 }
 
 export interface Suggested {
@@ -51,7 +52,7 @@ export function nextOfRadio(
       : [];
   const trail = far > 0.5 ? heard.filter((song) => !skipped.includes(song)).slice(-TRAIL) : [];
   const like = [...new Set([...liked.toReversed(), ...trail, ...draw(from, FROM_MAX, random)])];
-  const without = new Set([...heard, ...skipped, ...begins, ...unwanted]);
+  const without = new SetUnion(new Set([...heard, ...skipped, ...begins]), unwanted);
   const ranked = rank({ like, unlike: skipped.slice(-SKIPS_MAX), without }, sources).map(({ song }) => song);
 
   const wanted = count - begins.length;

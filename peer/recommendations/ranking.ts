@@ -1,5 +1,6 @@
 // Ranks songs by how well they fit some others: one third by sound, one third by tags, and one third by what people of
 // this house hear together. Seeds and results are recordings, named by `Recordings.idOf`.
+import { type SetOrUnion, SetUnion } from '../../lib/collections/set-union.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
 import { Best } from '../../storage/library/search/best.ts';
@@ -29,7 +30,7 @@ export interface Seeds {
   /** Songs to stay away from. Default: none. */
   readonly unlike?: readonly SongId[];
   /** Songs to leave out, such as those that were just heard. Default: none. */
-  readonly without?: ReadonlySet<SongId>;
+  readonly without?: SetOrUnion<SongId>;
 }
 
 export interface Candidate {
@@ -51,7 +52,7 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const direction = directionOf({ like: seeds, unlike }, sounds);
   const known = seeds.flatMap((song) => library.song(song) ?? []);
   const tags = new TagSimilarity(known, library);
-  const unwanted = new Set([...like, ...unlike, ...without]);
+  const unwanted = new SetUnion(new Set([...like, ...unlike]), without);
   const shared = heardWith(seeds, together);
 
   const songs = new Set(mostShared(shared, unwanted, sources));
@@ -102,7 +103,7 @@ function heardWith(seeds: readonly SongId[], together: Cooccurrence): ReadonlyMa
 }
 
 /** After some years, most of a library has been heard with any favourite, so only the closest songs are candidates. */
-function mostShared(shared: ReadonlyMap<SongId, number>, unwanted: ReadonlySet<SongId>, sources: Sources): SongId[] {
+function mostShared(shared: ReadonlyMap<SongId, number>, unwanted: SetUnion<SongId>, sources: Sources): SongId[] {
   const wanted = [...shared].filter((entry) => !unwanted.has(entry[0]));
   const found: SongId[] = [];
   for (const [id] of wanted.sort((a, b) => b[1] - a[1])) {
@@ -115,10 +116,10 @@ function mostShared(shared: ReadonlyMap<SongId, number>, unwanted: ReadonlySet<S
 
 /** The songs whose tags fit best. Many fit equally well, such as all of one genre, so a hash breaks ties, which gives
  *  the same order for the same tags. */
-function bestByTags(library: Collection, tags: TagSimilarity, unwanted: ReadonlySet<SongId>): readonly SongId[] {
+function bestByTags(library: Collection, tags: TagSimilarity, unwanted: SetUnion<SongId>): readonly SongId[] {
   const songs: Track[] = [];
   const chance = (i: number): number => mix((songs[i] as Track).titleHash ^ tags.seed);
-  const best = new Best(CANDIDATES + unwanted.size, (a, b) => chance(a) - chance(b));
+  const best = new Best(CANDIDATES + unwanted.sizeMax, (a, b) => chance(a) - chance(b));
   for (const song of library.songs) {
     const fit = tags.of(song);
     if (fit > 0) best.offer(-fit, songs.push(song) - 1);

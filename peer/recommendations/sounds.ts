@@ -1,6 +1,7 @@
 // The sound (audio features) of every song that some machine has analysed, in one array, so that a song is compared
 // with all others in a few milliseconds. Sounds are stored by encoding, and a song uses that of any encoding of its
 // recording.
+import { type SetOrUnion, SetUnion } from '../../lib/collections/set-union.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
@@ -38,6 +39,8 @@ export class Sounds {
   #numbers = new Int16Array(ROWS_AT_FIRST * SOUND_NUMBERS);
   /** Kept from one question to the next, since a new array for each would keep the garbage collector busy. */
   #likenesses = new Float32Array(ROWS_AT_FIRST);
+  /** The songs outside a small library are the same large set in every question. */
+  readonly #rowsOfSets = new WeakMap<ReadonlySet<SongId>, { readonly state: string; readonly rows: Uint32Array }>();
 
   readonly #recordings: () => SongRelations;
 
@@ -127,7 +130,7 @@ export class Sounds {
 
   /** The recordings that sound most like a direction, the nearest first.
    *  @param without recordings that are left out */
-  nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
+  nearest(to: Direction, count: number, without: SetOrUnion<SongId>): readonly Neighbour[] {
     return this.#mostAlike(this.#compareAll(to), count, without);
   }
 
@@ -135,7 +138,7 @@ export class Sounds {
   nearestBetween(
     begin: Direction,
     end: Direction,
-  ): (share: number, count: number, without: ReadonlySet<SongId>) => readonly Neighbour[] {
+  ): (share: number, count: number, without: SetOrUnion<SongId>) => readonly Neighbour[] {
     const toBegin = this.#compareAll(begin).slice(0, this.size);
     const toEnd = this.#compareAll(end).slice(0, this.size);
     return (share, count, without) => {
@@ -146,12 +149,9 @@ export class Sounds {
     };
   }
 
-  #mostAlike(likenesses: Float32Array, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
+  #mostAlike(likenesses: Float32Array, count: number, without: SetOrUnion<SongId>): readonly Neighbour[] {
     // Looking each row up in `without` would take longer than all the rest.
-    for (const song of without) {
-      const row = this.#rows.get(song);
-      if (row !== undefined) likenesses[row] = -Infinity;
-    }
+    for (const songs of new SetUnion(without).parts) for (const row of this.#rowsOf(songs)) likenesses[row] = -Infinity;
 
     const recordings = this.#recordings();
     // Other encodings of the recordings that are left out may use up the first rows.
@@ -164,6 +164,22 @@ export class Sounds {
       }
       if (found.size === count || rows >= this.size) return [...found.values()];
     }
+  }
+
+  /** @param songs may have grown since the last call, but must not have changed otherwise */
+  #rowsOf(songs: ReadonlySet<SongId>): Uint32Array {
+    const state = `${songs.size} ${this.size}`;
+    const known = this.#rowsOfSets.get(songs);
+    if (known?.state === state) return known.rows;
+
+    const found: number[] = [];
+    for (const song of songs) {
+      const row = this.#rows.get(song);
+      if (row !== undefined) found.push(row);
+    }
+    const rows = new Uint32Array(found);
+    this.#rowsOfSets.set(songs, { state, rows });
+    return rows;
   }
 
   /** @param song not a slice of a longer string, which would then stay in memory */

@@ -4,9 +4,11 @@
 import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
+import { kindOf } from '../../../lib/protocol/kinds.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
 import { type LogQuery, withDeletion } from '../../core/event-log.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
+import { REGISTERS } from '../../user-data/kinds.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
 import { playlistLimitTest } from '../playlist-scope.ts';
@@ -43,6 +45,16 @@ function queryOf(
 /** The id of an album, artist or genre in the key of a mark, whose event has the name. */
 const MARKED_ID = /\b(?:al|ar|ge)-[0-9a-f]{32}\b/;
 
+/** Returns a test of whether the limit lets a key's song be named. With a small library, most plays fail it. */
+async function keyTest({ core, scope }: ScopedCall): Promise<(key: string) => boolean> {
+  const isAllowed = await limitTest(core, scope);
+  return (key) => {
+    const parts = REGISTERS.get(kindOf(key))?.register.parts(key);
+    const song: unknown = parts && Reflect.get(parts, 'song');
+    return typeof song !== 'string' || isAllowed(song);
+  };
+}
+
 /** Returns a test of whether the caller may see an event, which needs its person, its music and its playlist. */
 async function eventTest(
   call: ScopedCall,
@@ -69,6 +81,7 @@ export const logHandlers: Handlers<typeof logRoutes> = {
     const log = await core.eventLog.read(
       queryOf(query, query.profile === undefined ? undefined : (await core.person(query.profile)).profile),
       viewer.isUnrestricted ? undefined : await eventTest(call, viewer),
+      call.scope.limit && (await keyTest(call)),
     );
     return names ? { ...log, events: await withEventNames(call, log.events) } : log;
   },

@@ -270,6 +270,18 @@ t.test('a limited person reads nothing from outside the limit', async (t) => {
   t.ok(leaks['GET /api/backup/profile'], 'apart from their backup');
 });
 
+t.test("a limited person's history, charts and activity keep what is within the limit", async (t) => {
+  for (const [route, query] of [
+    ['GET /api/history/recent', { profile: 'Ben' }],
+    ['GET /api/history/top', { profile: 'Ben' }],
+    ['GET /api/charts', { from: 0 }],
+  ] as const)
+    t.match(JSON.stringify((await ben.caller.ask(route, { query })).json.songs), MARKER.kids, route);
+
+  const { text } = await ben.caller.ask('GET /api/log', { query: { last: 100, kinds: 'play', names: true } });
+  t.match(text, MARKER.kids);
+});
+
 t.test('a limited person edits and regroups only what is within the limit', async (t) => {
   const edit = async (song: string) =>
     (await ben.caller.ask('POST /api/corrections', { body: { profile: 'Ben', songs: [song], year: 1994 } })).status;

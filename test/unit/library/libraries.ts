@@ -6,7 +6,12 @@ import { LIBRARY_FILES, LIBRARY_FILES_KEY } from '../../../lib/protocol/folder-r
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import { selectArtists } from '../../../peer/library/artists.ts';
 import { listLibraries } from '../../../peer/library/libraries.ts';
+import { listedPlays } from '../../../peer/library/listed-plays.ts';
 import { drawSongs, selectAlbums } from '../../../peer/library/selections.ts';
+import { Unwanted } from '../../../peer/library/unwanted.ts';
+import type { Profile } from '../../../peer/user-data/base/profile.ts';
+import type { People } from '../../../peer/user-data/user-data.ts';
+import type { Viewer } from '../../../peer/user-data/viewer.ts';
 import { SOURCE } from '../../../peer/user-data/queues/list-records.ts';
 import { NO_SOURCE } from '../../../peer/user-data/queues/queue.ts';
 import { Catalog } from '../../../storage/library/catalog.ts';
@@ -62,6 +67,64 @@ t.test('cached lists follow a library that is made, renamed and removed', async 
 
   put(library, 'children', null);
   t.same([sizesOf(library), look(MUSIC)], ['Music 3', everything]);
+});
+
+t.test("a library's part of a history follows plays and the library", async (t) => {
+  const library = libraryWith([reeds, rhyme]);
+  put(library, 'children', valueOf('Kids', [rhyme]));
+  const listed = async (plays: readonly (readonly [FileDescription, number[]])[]): Promise<unknown> => {
+    const history = new Map(plays.map(([{ song }, times]) => [song, times]));
+    return [...(await listedPlays(library, { ids: [KIDS] }, { name: 'anna', history }))];
+  };
+
+  t.strictSame(await listed([[reeds, [1]]]), []);
+  t.strictSame(
+    await listed([
+      [reeds, [1]],
+      [rhyme, [2]],
+    ]),
+    [[rhyme.song, [2]]],
+  );
+  t.strictSame(
+    await listed([
+      [reeds, [1]],
+      [rhyme, [3]],
+    ]),
+    [[rhyme.song, [3]]],
+    'with the same number of plays',
+  );
+  put(library, 'children', valueOf('Kids', [reeds]));
+  t.strictSame(
+    await listed([
+      [reeds, [1]],
+      [rhyme, [3]],
+    ]),
+    [[reeds.song, [1]]],
+  );
+});
+
+t.test('a recording is left out of picks once each of its tracks is hidden or in another library', async (t) => {
+  const original = file('heron', { year: 1990, track: 2 });
+  const copy = file('heron', { album: 'Bedtime Hits', year: 2020 });
+  const library = libraryWith([reeds, original, copy, rhyme]);
+  put(library, 'children', valueOf('Kids', [copy, rhyme]));
+
+  const people = { hidden: { songsAndArtistsOf: () => [] }, privacy: { avoidsExplicit: () => false } };
+  const unwantedWithout = (...names: string[]): Promise<Unwanted> => {
+    const albums = library.albums('name').filter(({ name }) => names.includes(name));
+    const hiddenBy = (_: Profile, what: string) => (what === 'album' ? albums.map(({ id }) => ({ what, id })) : []);
+    const request = { viewer: { hiddenBy } as unknown as Viewer, libraries: { ids: [KIDS] } };
+    return Unwanted.of(people as unknown as People, 'anna' as Profile, library, request);
+  };
+
+  t.strictSame((await unwantedWithout('Bedtime Hits')).recordings.toSet(), new Set([reeds.song, original.song]));
+  const unwanted = await unwantedWithout();
+  t.strictSame(unwanted.recordings.toSet(), new Set([reeds.song]), 'and hiding left nothing behind');
+  t.strictSame(
+    unwanted.candidates()?.map(({ id }) => id),
+    [original.song, rhyme.song],
+    'a recording is a candidate under its own id, even if that is of a track in Music',
+  );
 });
 
 t.test('a file puts only the track on its own album into a library', async (t) => {

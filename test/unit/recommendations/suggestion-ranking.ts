@@ -318,4 +318,10 @@ t.test('a recording uses the sound of any of its encodings, and is found once', 
   const nearest = (...without: SongId[]) => sounds.nearest(sound, 2, new Set(without)).map(({ song }) => song);
   t.same(nearest(), [best, other]);
   t.same(nearest(best), [other]);
+
+  const taken = new Set<SongId>();
+  const next = () => sounds.nearest(sound, 1, taken).map(({ song }) => song);
+  t.same(next(), [best]);
+  taken.add(best);
+  t.same(next(), [other], 'the songs to leave out may grow between questions');
 });

@@ -1,151 +1,141 @@
-// Times every route of the API and every Subsonic call in a heavy listener's house, and prints the worst first.
+// Times every route of the API and every Subsonic call in a heavy listener's private house, and prints the worst first.
 // The figures are the peer's CPU time on all threads, and the longest pause in answering.
 //
-//     node bench/sweep.ts [SONGS...] [--only PATTERN] [--save FOLDER]     default: 2400 100000
+//     node bench/sweep.ts [SONGS...] [--only PATTERN] [--as PEOPLE] [--beside PROGRAM] [--repeats N] [--save FOLDER]
 //
-// `--save` keeps each answer as a file, so that two builds can be compared with `diff -r`.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// The default sizes are 2400 and 100000. The listener is an owner, limited to Music, and limited to a small library:
+// `--as owner,music,kids`. `--beside` adds another build, by the path of its bundle or as `0.10`, and names the answers
+// that differ. `--save` keeps each answer as a file, to see how.
+import { hash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { Client } from '../bin/client.ts';
-import { toSubsonicSongId } from '../peer/http/subsonic/ids.ts';
 import { quantile } from './figures.ts';
-import type { Started } from './program.ts';
+import { bundleOfTenth } from './released-bundle.ts';
 import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
-import { download, untilQuiet } from './scale/cost.ts';
-import { appOf } from './scale/requests.ts';
 import { shown } from './scale/table.ts';
-import { privateMiB, threadsCpuMs } from './scale/usage.ts';
-import { apiRequests } from './sweep/api-requests.ts';
-import { appRequests } from './sweep/app-requests.ts';
-import { type HeavyHouse, heavyHouse, withHeavyPeer } from './sweep/heavy-house.ts';
-import { printReport, type Timed } from './sweep/report.ts';
-import { ask, type SweepRequest } from './sweep/request.ts';
-import { samplesOf } from './sweep/samples.ts';
+import { privateMiB } from './scale/usage.ts';
+import { type HeavyHouse, withHeavyPeer } from './sweep/heavy-house.ts';
+import { privateHouse } from './sweep/private-house.ts';
+import { type Column, printReport, type Timed } from './sweep/report.ts';
+import type { SweepRequest } from './sweep/request.ts';
+import { LIMITS, type Person, type Subject, subjectOf } from './sweep/subject.ts';
 
-const REPEATS = 3;
-const IDLE_SECONDS_MAX = 90;
-/** Shorter answers aren't compared with `JSON.stringify`. */
-const LONG_BYTES = 1e6;
+/** A request that takes this long when it is repeated, such as a backup, isn't made a third time. */
+const LONG_MS = 1_000;
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
-  options: { only: { type: 'string' }, save: { type: 'string' } },
+  options: {
+    only: { type: 'string', default: '' },
+    as: { type: 'string', default: Object.keys(LIMITS).join() },
+    beside: { type: 'string' },
+    repeats: { type: 'string', default: '3' },
+    save: { type: 'string' },
+  },
 });
 const sizes = positionals.length > 0 ? positionals.map(Number) : [2_400, 100_000];
-const only = new RegExp(options.only ?? '');
+const only = new RegExp(options.only);
+const repeats = Number(options.repeats);
+const people = options.as.split(',') as Person[];
+if (!people.every((person) => person in LIMITS)) throw new Error(`--as takes ${Object.keys(LIMITS).join(', ')}`);
 
-function save(name: string, body: Buffer): void {
+type Running = Column & Subject;
+
+function save(songs: number, { person, isOtherBuild }: Column, name: string, body: Buffer): void {
   if (options.save === undefined) return;
-  mkdirSync(options.save, { recursive: true });
-  writeFileSync(join(options.save, name.replaceAll(/[^\w=]+/g, '-')), body);
+  const folder = join(options.save, isOtherBuild ? 'beside' : 'this');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${songs} ${person} ${name}`.replaceAll(/[^\w=]+/g, '-')), body);
 }
 
-/** The CPU time of serialising this JSON once more. */
-function stringifyMsOf(body: Buffer): number {
-  const value: unknown = JSON.parse(body.toString());
-  const times = Array.from({ length: 5 }, () => {
-    const startedAt = performance.now();
-    JSON.stringify(value);
-    return performance.now() - startedAt;
-  });
-  return Math.min(...times);
-}
+/** The peers take turns, so that other load affects all alike. */
+async function timeRepeats(all: readonly Running[], name: string, figure: 'repeatMs' | 'changedMs'): Promise<void> {
+  const answering = all.filter(({ results }) => (results.get(name)?.repeatMs ?? Infinity) <= LONG_MS);
+  if (answering.length === 0) return;
 
-/** Background work would be charged to the requests. A partial sweep is over before the analysis begins, a minute after
- *  the start. */
-async function untilIdle(client: Client): Promise<void> {
-  const isAwaited = (task: string): boolean => options.only === undefined || task !== 'analysis';
-  for (let second = 0; second < IDLE_SECONDS_MAX; second++) {
-    if (!(await client.api('GET /api/work')).busy.some(isAwaited)) return;
-    await pause(1_000);
-  }
-}
-
-async function sweep({ child, http }: Started, { data, music }: HeavyHouse, songs: number): Promise<void> {
-  const client = await Client.local(data);
-  const token = readFileSync(join(data, 'token'), 'utf8').trim();
-  const samples = await samplesOf(client, music);
-  const app = await appOf(http);
-  const all = [...apiRequests(samples), ...appRequests(samples, app)].filter(({ name }) => only.test(name));
-  const requests = all.filter((each): each is SweepRequest => 'prepare' in each);
-  await untilIdle(client);
-  await untilQuiet(child);
-  const beforeMiB = privateMiB(child);
-
-  // A music app's calls don't count towards the limit on changes, which would otherwise set the sweep's pace.
-  let changes = 0;
-  async function likeAndPlay(): Promise<void> {
-    const id = toSubsonicSongId(samples.songs[changes % samples.songs.length] as string);
-    const isLiking = Math.floor(changes++ / samples.songs.length) % 2 === 0;
-    await download(http + app(isLiking ? 'star' : 'unstar', { id }));
-    await download(http + app('scrobble', { id }));
-  }
-
-  async function costOf(
-    request: SweepRequest,
-    call: number,
-  ): Promise<{ ms: number; body: Buffer; isRefused: boolean }> {
-    const beforeMs = threadsCpuMs(child);
-    const answer = await ask(http, token, request, call);
-    if (!answer.isBusy) return { ...answer, ms: threadsCpuMs(child) - beforeMs };
-    await pause(1_000);
-    return costOf(request, call);
-  }
-
-  async function medianCost(request: SweepRequest, firstCall: number, before?: () => Promise<void>): Promise<number> {
-    const costs: number[] = [];
-    for (let i = 0; i < REPEATS; i++) {
-      await before?.();
-      costs.push((await costOf(request, firstCall + i)).ms);
+  const costs = answering.map((): number[] => []);
+  for (let round = 1; round <= repeats; round++) {
+    for (const [i, subject] of answering.entries()) {
+      if ((costs[i]?.[0] ?? 0) > LONG_MS) continue;
+      if (figure === 'changedMs') await subject.likeAndPlay();
+      costs[i]?.push((await subject.costOf(name, figure === 'changedMs' ? repeats + round : round)).ms);
     }
-    return quantile(costs, 0.5);
   }
 
-  async function timeFirstCalls(request: SweepRequest): Promise<Omit<Timed, 'changedMs'>> {
-    const { ms: firstMs, body, isRefused } = await costOf(request, 0);
-    if (!request.isWrite) save(`${songs} ${request.name}`, body);
-    const repeatMs = isRefused ? 0 : await medianCost(request, 1);
-    const pauseMs = await longestBlockMs(child, data);
-    const stringifyMs = body.length > LONG_BYTES && body[0] === '{'.charCodeAt(0) ? stringifyMsOf(body) : undefined;
-    console.error(`${request.name}: ${shown(firstMs)} ms, then ${shown(repeatMs)} ms`);
-    return { name: request.name, bytes: body.length, isRefused, firstMs, repeatMs, pauseMs, stringifyMs };
+  const pauses = await longestPauses(all);
+  for (const [i, subject] of answering.entries()) {
+    const result = subject.results.get(name) as Timed;
+    result[figure] = quantile(costs[i] as number[], 0.5);
+    result.pauseMs = Math.max(result.pauseMs, pauses[all.indexOf(subject)] as number);
   }
+}
+
+const longestPauses = (all: readonly Running[]): Promise<number[]> =>
+  Promise.all(all.map(({ peer, data }) => longestBlockMs(peer.child, data)));
+
+async function timeFirstCall(subject: Running, { name, isWrite }: SweepRequest, songs: number): Promise<void> {
+  const { ms: firstMs, body, isRefused } = await subject.costOf(name, 0);
+  if (!isWrite) save(songs, subject, name, body);
+  if (isRefused) return;
+  const digest = isWrite ? '' : hash('sha1', body);
+  subject.results.set(name, { bytes: body.length, digest, firstMs, repeatMs: 0, changedMs: 0, pauseMs: 0 });
+}
+
+async function sweep(all: readonly Running[], songs: number): Promise<void> {
+  const chosen = all[0]?.requests.filter(({ name }) => only.test(name)) ?? [];
+  const requests = chosen.filter((each) => 'prepare' in each);
+  const memory = (): string => all.map(({ peer }) => shown(privateMiB(peer.child))).join(', ');
+  const memoryBefore = memory();
 
   // All reads are first made in the house as it was generated, so that their answers can be compared.
-  const results: Timed[] = [];
-  await longestBlockMs(child, data);
+  await longestPauses(all);
   for (const isWrite of [false, true]) {
     const group = requests.filter((request) => request.isWrite === isWrite);
-    const firsts: Omit<Timed, 'changedMs'>[] = [];
-    for (const request of group) firsts.push(await timeFirstCalls(request));
-
-    for (const [i, request] of group.entries()) {
-      const first = firsts[i] as Omit<Timed, 'changedMs'>;
-      if (first.isRefused) {
-        results.push({ ...first, changedMs: 0 });
-        continue;
-      }
-      const changedMs = await medianCost(request, 1 + REPEATS, likeAndPlay);
-      results.push({ ...first, changedMs, pauseMs: Math.max(first.pauseMs, await longestBlockMs(child, data)) });
+    for (const request of group) {
+      const { name } = request;
+      for (const subject of all) await timeFirstCall(subject, request, songs);
+      await timeRepeats(all, name, 'repeatMs');
+      console.error(`${name}: ${all.map(({ results }) => shown(results.get(name)?.repeatMs ?? 0)).join(', ')} ms`);
     }
+    for (const { name } of group) await timeRepeats(all, name, 'changedMs');
   }
 
-  printReport(
-    songs,
-    results,
-    all.filter((each) => 'reason' in each),
+  printReport(songs, all, chosen);
+  console.log(`Private memory in MiB: ${memoryBefore} before, and ${memory()} right afterwards.`);
+}
+
+/** Starts a peer for each column, and sweeps once they all run. */
+async function startAndSweep(
+  columns: readonly Column[],
+  songs: number,
+  started: readonly Running[] = [],
+): Promise<void> {
+  const column = columns[started.length];
+  if (column === undefined) return sweep(started, songs);
+
+  const copy = await privateHouse(songs, scratch);
+  const house: HeavyHouse = column.isOtherBuild ? { ...copy, program: otherBuild as string } : copy;
+  await withHeavyPeer(
+    house,
+    async (peer) => {
+      const subject = await subjectOf(peer, house, column.person);
+      await startAndSweep(columns, songs, [...started, { ...column, ...subject }]);
+    },
+    withBlockProbe(house.data),
   );
-  console.log(`Private memory: ${shown(beforeMiB)} MiB before, and ${shown(privateMiB(child))} MiB right afterwards.`);
 }
 
 const scratch = mkdtempSync(join(tmpdir(), 'bench-sweep-'));
+const otherBuild = options.beside === '0.10' ? bundleOfTenth(join(scratch, 'release')) : options.beside;
 try {
   for (const songs of sizes) {
-    const house = await heavyHouse(songs, scratch);
-    await withHeavyPeer(house, (peer) => sweep(peer, house, songs), withBlockProbe(house.data));
+    const builds = otherBuild === undefined ? [false] : [false, true];
+    const columns = people.flatMap((person) =>
+      builds.map((isOtherBuild): Column => ({ person, isOtherBuild, results: new Map() })),
+    );
+    await startAndSweep(columns, songs);
   }
 } finally {
   rmSync(scratch, { recursive: true, force: true });

@@ -6,8 +6,9 @@ import type { Route } from '../../lib/api/route.ts';
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
 import { SMART_RULES } from '../years/aged-house.ts';
 import { LISTENER } from './heavy-house.ts';
-import type { LeftOut, SweepRequest } from './request.ts';
-import { type Samples, SEARCH_WORD } from './samples.ts';
+import { RULES } from './private-house.ts';
+import { type LeftOut, mapValues, type SweepRequest } from './request.ts';
+import { RETRIED_SEARCHES, type Samples, SEARCH_WORD } from './samples.ts';
 
 type RouteName = keyof typeof routes;
 type Fields = Readonly<Record<string, unknown>>;
@@ -22,7 +23,7 @@ interface JsonSchema {
 
 const DEVICE = 'a'.repeat(32);
 /** POST routes that change nothing. */
-const READS = /\/(preview|check|duplicates|paths|files|browse)$|^POST \/api\/(radio|play)$/;
+const READS = /\/(preview|check|duplicates|paths|files|browse|find|outside-limit)$|^POST \/api\/(radio|play)$/;
 const REACHES_OUTSIDE = /lookup|scrobbling\/|stations\/search|diagnostics|network-speakers$/;
 /** What the other requests need would be gone, or hidden. */
 const ENDS_THE_SAMPLES = /profiles\/|\/forget$|\/delete$|\/users\/|\/privacy$|\/visibility$|\/history$/;
@@ -39,7 +40,13 @@ function reasonToLeaveOut(name: string, { type, upload, audience }: Route): stri
 function samplesByName(name: string, samples: Samples, call: number): Fields {
   const { song, songs, album, artist, genre, longPlaylist, mix, computer, items } = samples;
   const ids: Fields = { albums: album, versions: album, artists: artist.id, genres: genre.id, mixes: mix };
-  const others: Fields = { playlists: longPlaylist, house: computer, queues: DEVICE, devices: DEVICE };
+  const others: Fields = {
+    composers: samples.composer,
+    playlists: longPlaylist,
+    house: computer,
+    queues: DEVICE,
+    devices: DEVICE,
+  };
   return {
     id: { ...ids, ...others }[name.split('/')[2] ?? ''] ?? song,
     person: LISTENER,
@@ -86,7 +93,8 @@ function filled(schema: JsonSchema | undefined, samples: Fields): Fields | undef
 
 /** Inputs that cost more than the required fields alone, by their names. */
 function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, AnyInput>> {
-  const { song, songs, podcast, smartPlaylist, computer, folder, library } = samples;
+  const { song, songs, album, albumSongs, artist, podcast, playlist, smartPlaylists, computer, folder, library } =
+    samples;
   const year = new Date().getFullYear();
   const lastYear = { from: Date.UTC(year - 1, 0), to: Date.UTC(year, 0) };
   const listed: Partial<Record<RouteName, Record<string, AnyInput>>> = {
@@ -99,11 +107,17 @@ function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, 
     'GET /api/albums/:id/chapters': { podcast: { params: { id: podcast } } },
     'GET /api/playlists': { song: { query: { song } }, uncounted: { query: { countSmart: false } } },
     'GET /api/playlists/:id': {
-      smart: { params: { id: smartPlaylist } },
+      ...mapValues(smartPlaylists, (id) => ({ params: { id } })),
       page: { query: { limit: HTTP_PAGE_SONGS_MAX } },
     },
     'GET /api/stars': { page: { query: { limit: HTTP_PAGE_SONGS_MAX } } },
-    'GET /api/search': { groups: { query: { q: SEARCH_WORD, groups: true } } },
+    'GET /api/search': mapValues({ groups: SEARCH_WORD, ...RETRIED_SEARCHES }, (q) => ({ query: { q, groups: true } })),
+    'GET /api/playlists/:id/zip': { '': { params: { id: playlist } } },
+    'GET /api/composers/:id': { works: { query: { works: true, otherSongs: true } } },
+    'GET /api/genres/:id/songs': { wholeWorks: { query: { wholeWorks: true } } },
+    'GET /api/history/recent': { everyPlay: { query: { everyPlay: true } } },
+    'GET /api/log': { activity: { query: { last: 100, names: true } } },
+    'POST /api/albums/find': { '': { body: { songs: albumSongs } } },
     'GET /api/safe': { computer: { query: { peer: computer } } },
     'GET /api/tree': { folder: { query: { folder } } },
     'GET /api/tree/songs': { shuffled: { query: { shuffle: true } } },
@@ -111,12 +125,20 @@ function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, 
     'GET /api/charts': { ever: { query: { from: 0 } }, year: { query: lastYear } },
     'POST /api/playlists/preview': {
       genre: { body: { rules: { all: [{ field: 'genre', op: 'is', value: 'Jazz' }] } } },
+      ...mapValues(RULES, (rules) => ({ body: { rules } })),
     },
     'POST /api/corrections': { title: { body: { songs: [song], title: 'Edited' } } },
-    'POST /api/stars': { song: { body: { songs: [song] } } },
+    'POST /api/stars': {
+      song: { body: { songs: [song] } },
+      album: { body: { albums: [album] } },
+      artist: { body: { artists: [artist.id] } },
+    },
     'POST /api/hidden': { song: { body: { songs: [song] } } },
     'POST /api/playlists/:id/add': { song: { body: { songs: [song] } } },
-    'POST /api/queues/:person/:id': { songs: { body: { songs } } },
+    'POST /api/queues/:person/:id': {
+      songs: { body: { songs } },
+      last: { body: { insert: { songs: albumSongs, place: 'last' } } },
+    },
   };
 
   const query = (routes[name] as Route).query as JsonSchema | undefined;
@@ -140,6 +162,7 @@ export function apiRequests(samples: Samples): (SweepRequest | LeftOut)[] {
     return Object.entries(variantsOf(name, samples)).map(([variant, given]) => ({
       name: `${name} ${variant}`.trim(),
       isWrite: name.startsWith('POST') && !READS.test(name),
+      needsComputer: route.audience === 'machine',
       prepare(call: number) {
         const byName = samplesByName(name, samples, call);
         const part = (which: 'params' | 'query' | 'body'): Fields | undefined =>

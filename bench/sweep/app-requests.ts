@@ -1,11 +1,12 @@
 // Makes requests for every Subsonic call. A call ignores the parameters that it doesn't know, so all get the same ones,
 // and an id that suits their name.
+import { APP_MIXES } from '../../lib/music/mix-keys.ts';
 import { internetRadio } from '../../peer/features/stations/subsonic.ts';
 import { ENDPOINTS } from '../../peer/http/subsonic/endpoints.ts';
 import { toSubsonicPlaylistId, toSubsonicSongId } from '../../peer/http/subsonic/ids.ts';
 import type { AppPath } from '../scale/requests.ts';
-import type { LeftOut, SweepRequest } from './request.ts';
-import { type Samples, SEARCH_WORD } from './samples.ts';
+import { type LeftOut, mapValues, type SweepRequest } from './request.ts';
+import { RETRIED_SEARCHES, type Samples, SEARCH_WORD } from './samples.ts';
 
 type Values = Readonly<Record<string, string | number>>;
 
@@ -19,15 +20,20 @@ function idFor(call: string, { song, album, artist, longPlaylist }: Samples): st
   return /Album|Directory/.test(call) ? album : toSubsonicSongId(song);
 }
 
-function variantsOf(call: string, { podcast, smartPlaylist }: Samples): Readonly<Record<string, Values>> {
+function variantsOf(call: string, { album, podcast, smartPlaylists }: Samples): Readonly<Record<string, Values>> {
   if (call.startsWith('getAlbumList'))
     return Object.fromEntries(ALBUM_LISTS.split(' ').map((type) => [type, { type }]));
   const sync = { query: '', songCount: SYNC_PAGE, songOffset: SYNC_PAGE, albumCount: 0, artistCount: 0 };
+  const mixes = Object.fromEntries(APP_MIXES.entries().map(([id, kind]) => [`mix ${kind}`, id]));
   const listed: Record<string, Record<string, Values>> = {
-    getPlaylist: { xml: { f: 'xml' }, smart: { id: toSubsonicPlaylistId(smartPlaylist) } },
+    getPlaylist: {
+      xml: { f: 'xml' },
+      ...mapValues({ ...smartPlaylists, ...mixes }, (id) => ({ id: toSubsonicPlaylistId(id) })),
+    },
     getStarred2: { xml: { f: 'xml' } },
     getAlbum: { podcast: { id: podcast } },
-    search3: { sync },
+    search3: { sync, ...mapValues(RETRIED_SEARCHES, (query) => ({ query })) },
+    setRating: { album: { id: album } },
   };
   return { '': {}, ...listed[call] };
 }

@@ -23,7 +23,8 @@ export const LISTENER = 'Anna';
 export const NAMES = { podcast: 'Night Owls', library: 'Kids', longPlaylist: 'Long 0', smartPlaylist: 'Smart 0' };
 
 /** Two benchmarks that run at once would otherwise find each other's copies of the house, and merge them. */
-export const GROUP = `${GROUP_BASE}:${20_000 + (process.pid % 10_000)}`;
+export const groupOf = (copy: number): string => `${GROUP_BASE}:${20_000 + ((8 * process.pid + copy) % 10_000)}`;
+export const GROUP = groupOf(0);
 const SOUND_BYTES = 2_000;
 const PLAYS = 80_000;
 const PLAYLISTS = { short: 100, long: 3, longSongs: 5_000 };
@@ -37,6 +38,8 @@ export interface HeavyHouse {
   readonly data: string;
   /** The command line that runs it. Default: this build's. */
   readonly program?: string;
+  /** Keeps it apart from the benchmark's other copies. */
+  readonly group?: string;
   /** Further options of `start`. */
   readonly args?: readonly string[];
 }
@@ -131,11 +134,11 @@ async function allSongs(http: string): Promise<Song[]> {
 
 /** Starts a peer, and waits until it has looked at its files and done the work that follows. */
 export async function withHeavyPeer<T>(
-  { music, data, program, args = [] }: HeavyHouse,
+  { music, data, program, args = [], group = GROUP }: HeavyHouse,
   work: (peer: Started) => Promise<T>,
   env: NodeJS.ProcessEnv = {},
 ): Promise<T> {
-  const options = ['--data', data, '--network', NETWORK, '--group', GROUP, ...args];
+  const options = ['--data', data, '--network', NETWORK, '--group', group, ...args];
   const peer = await startProgram([music, ...options], env, [], program);
   try {
     await peer.event('scanned');

@@ -7,6 +7,8 @@ export interface SweepRequest {
   readonly name: string;
   /** Whether it may change what later requests answer. These are made last. */
   readonly isWrite: boolean;
+  /** Whether only the computer's own login may make it. */
+  readonly needsComputer?: boolean;
   /** @param call counts the calls of this request, so that each can create something new */
   prepare(call: number): { readonly method: string; readonly path: string; readonly body?: string | undefined };
 }
@@ -35,3 +37,7 @@ export async function ask(http: string, token: string, request: SweepRequest, ca
   const isRefused = (response.statusCode ?? 0) >= 400 || bytes.subarray(0, 150).includes('"failed"');
   return { isRefused, isBusy: isRefused && bytes.includes('too many changes'), body: bytes };
 }
+
+/** Makes a variant of a request from each value, under the same name. */
+export const mapValues = <T, U>(values: Readonly<Record<string, T>>, map: (value: T) => U): Record<string, U> =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, map(value)]));

@@ -12,11 +12,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { quantile } from './figures.ts';
+import type { Started } from './program.ts';
 import { bundleOfTenth } from './released-bundle.ts';
 import { longestBlockMs, withBlockProbe } from './scale/blocks.ts';
 import { shown } from './scale/table.ts';
 import { privateMiB } from './scale/usage.ts';
-import { type HeavyHouse, withHeavyPeer } from './sweep/heavy-house.ts';
+import { groupOf, type HeavyHouse, withHeavyPeer } from './sweep/heavy-house.ts';
 import { privateHouse } from './sweep/private-house.ts';
 import { type Column, printReport, type Timed } from './sweep/report.ts';
 import type { SweepRequest } from './sweep/request.ts';
@@ -106,25 +107,29 @@ async function sweep(all: readonly Running[], songs: number): Promise<void> {
   console.log(`Private memory in MiB: ${memoryBefore} before, and ${memory()} right afterwards.`);
 }
 
-/** Starts a peer for each column, and sweeps once they all run. */
-async function startAndSweep(
-  columns: readonly Column[],
-  songs: number,
-  started: readonly Running[] = [],
-): Promise<void> {
-  const column = columns[started.length];
-  if (column === undefined) return sweep(started, songs);
+/** Starts the peers of all columns together, because each spends most of its start waiting to be quiet. */
+async function startAndSweep(columns: readonly Column[], songs: number): Promise<void> {
+  const houses = await Array.fromAsync(columns, () => privateHouse(songs, scratch));
+  const swept = Promise.withResolvers<void>();
+  const stops: Promise<void>[] = [];
 
-  const copy = await privateHouse(songs, scratch);
-  const house: HeavyHouse = column.isOtherBuild ? { ...copy, program: otherBuild as string } : copy;
-  await withHeavyPeer(
-    house,
-    async (peer) => {
-      const subject = await subjectOf(peer, house, column.person);
-      await startAndSweep(columns, songs, [...started, { ...column, ...subject }]);
-    },
-    withBlockProbe(house.data),
-  );
+  const start = (column: Column, i: number): Promise<Running> =>
+    new Promise((resolve, reject) => {
+      const build = column.isOtherBuild && { program: otherBuild as string };
+      const house = { ...(houses[i] as HeavyHouse), ...build, group: groupOf(i) };
+      const run = async (peer: Started): Promise<void> => {
+        resolve({ ...column, ...(await subjectOf(peer, house, column.person)) });
+        await swept.promise;
+      };
+      stops.push(withHeavyPeer(house, run, withBlockProbe(house.data)).catch(reject));
+    });
+
+  try {
+    await sweep(await Promise.all(columns.map(start)), songs);
+  } finally {
+    swept.resolve();
+    await Promise.all(stops);
+  }
 }
 
 const scratch = mkdtempSync(join(tmpdir(), 'bench-sweep-'));

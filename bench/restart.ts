@@ -11,7 +11,7 @@ import { startProgram } from './program.ts';
 import { mebibytes, printHeader, printResult, time } from './rows.ts';
 import { medianOf, REST_MS, untilQuiet } from './scale/cost.ts';
 import { cpuMs, privateMiB } from './scale/usage.ts';
-import { type HeavyHouse, heavyHouse, NETWORK, withHeavyPeer } from './sweep/heavy-house.ts';
+import { GROUP, type HeavyHouse, heavyHouse, NETWORK, withHeavyPeer } from './sweep/heavy-house.ts';
 
 const SAMPLE_EVERY_MS = 50;
 const LOOPS = 3;
@@ -32,7 +32,7 @@ interface Restart {
 }
 
 async function measureRestart({ music, data }: HeavyHouse): Promise<Restart> {
-  const peer = await startProgram([music, '--data', data, '--network', NETWORK]);
+  const peer = await startProgram([music, '--data', data, '--network', NETWORK, '--group', GROUP]);
   let peakMiB = 0;
   const sampler = setInterval(() => (peakMiB = Math.max(peakMiB, privateMiB(peer.child))), SAMPLE_EVERY_MS);
   try {

@@ -172,16 +172,20 @@ t.test('a file altered after the scan, size and time as before, is refused where
   t.strictSame(owner.liars, []);
 });
 
+function readerOf({ local, cache, links }: Machine, now: Clock['now']): PayloadReader {
+  const providers = { holdersOf: () => links, watch: () => () => {} };
+  return new PayloadReader({ local, cache, providers, onLiar: () => {}, clock: { ...systemClock, now } });
+}
+
 /** Reads a song as the HTTP server does, on a clock that only moves by `partMs` for each part.
  *  @param whileHeld runs before a part is looked at */
 async function borrow(
-  { local, cache, links }: Machine,
+  machine: Machine,
   { payload, bytes }: MadeSong,
   { start = 0, end = bytes.byteLength, partMs = 0, whileHeld = async (_place: number): Promise<unknown> => undefined } = {},
 ): Promise<{ readonly bytes: Buffer; readonly chunks: number[]; readonly buffers: number }> {
   let now = 0;
-  const providers = { holdersOf: () => links, watch: () => () => {} };
-  const reader = new PayloadReader({ local, cache, providers, onLiar: () => {}, clock: { ...systemClock, now: () => now } });
+  const reader = readerOf(machine, () => now);
   const parts: Buffer[] = [];
   const buffers = new Set<ArrayBufferLike>();
   for await (const part of reader.open({ payload, payloadBytes: bytes.byteLength, start, end, isBorrowed: true })) {
@@ -231,6 +235,27 @@ for (const place of ['file', 'cache'] as const) {
     t.ok(bytes.equals(song.bytes));
   });
 
+  t.test(`a run from the ${place} stays as it is after its listener has left, as the socket may still hold it`, async (t) => {
+    const { machine } = await prepare(t);
+    const { payload, bytes } = song;
+    const gone = new AbortController();
+    const range = { payload, payloadBytes: bytes.byteLength, start: 0, end: bytes.byteLength, isBorrowed: true };
+    const reader = readerOf(machine, () => 0);
+    let held: Uint8Array = new Uint8Array();
+    let at = 0;
+    for await (held of reader.open({ ...range, signal: gone.signal })) {
+      if (held.byteLength > CHUNK_BYTES) {
+        gone.abort();
+        break;
+      }
+      at += held.byteLength;
+    }
+    reader.close();
+
+    await borrow(machine, song, { start: 50 * CHUNK_BYTES });
+    t.ok(held.byteLength > CHUNK_BYTES && bytes.subarray(at, at + held.byteLength).equals(held));
+  });
+
   t.test(`chunks that rot in the ${place} during a stream are noticed one by one, wherever they are in a run`, async (t) => {
     const { machine, path, audioAt } = await prepare(t);
     const rotten = [15, 30, 31, 50, CHUNKS - 1];
@@ -257,10 +282,12 @@ t.test('whatever rots in the cache, while it is open or before it starts, no wro
   await other.share(song);
   const fileBytes = 4096 + song.bytes.byteLength;
   const anywhere = fc.oneof(fc.nat(31), fc.constant(32), fc.integer({ min: 33, max: 33 + 6 * 32 - 1 }), fc.integer({ min: 4096, max: fileBytes - 1 }));
+  // Damage to the header needn't affect any chunk, and a few random cases may have no other. These always do.
+  const examples = [false, true].map((restarted): [number[], number[], boolean] => [[fileBytes - 1], [], restarted]);
   let run = 0;
   let healed = 0;
   await fc.assert(
-    fc.property(fc.array(anywhere, { minLength: 1, maxLength: 6 }), fc.array(fc.nat(5_000), { maxLength: 2 }), fc.boolean(), async (places, edgePlaces, restarted) => {
+    fc.property(fc.uniqueArray(anywhere, { minLength: 1, maxLength: 6 }), fc.array(fc.nat(5_000), { maxLength: 2 }), fc.boolean(), async (places, edgePlaces, restarted) => {
       const machine = await Machine.make(t, join(root, String((run += 1))));
       await fillCache(machine.cache, song);
       await machine.cache.keepEdges(song.payload, edges.file, edges);
@@ -273,6 +300,7 @@ t.test('whatever rots in the cache, while it is open or before it starts, no wro
         if (bytes !== null && !edges[edge].equals(bytes)) throw new Error('a wrong edge');
       }
       const before = await refusals(machine, song);
+      if (before === 0 && places.some((place) => place >= 4096)) throw new Error('a rotten chunk was not refused');
       const alone = run % 8 === 0 ? await machine.play(song) : undefined;
       if (alone && !alone.bytes.equals(song.bytes.subarray(0, alone.bytes.byteLength))) throw new Error('a wrong byte');
       machine.links = [other.link(1)];
@@ -284,9 +312,9 @@ t.test('whatever rots in the cache, while it is open or before it starts, no wro
       if (machine.liars.length > 0) throw new Error('an honest provider was blamed');
       await machine.stop();
     }),
-    { numRuns: trials(40), verbose: 1 },
+    { examples, numRuns: examples.length + trials(40), verbose: 1 },
   );
-  t.ok(healed > 5, `${healed} were healed`);
+  t.ok(healed >= examples.length, `${healed} were healed`);
 });
 
 t.test('an altered file, a rotten cache and a provider that lies in every chunk, all at once: each song is exact as long as one is honest', async (t) => {

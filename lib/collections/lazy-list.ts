@@ -55,6 +55,11 @@ export class LazyList<T> {
     return all;
   }
 
+  /** A list of one slice gains nothing by being lazy, and is cheaper to write as an array. */
+  async unlessShort(): Promise<LazyList<T> | readonly T[]> {
+    return this.#slices.length === 1 ? this.#slices[0]!() : this;
+  }
+
   /** `JSON.stringify` would silently write `{}`. */
   toJSON(): never {
     assert.fail('a lazy list cannot be serialized at once');

@@ -18,8 +18,8 @@ import { exampleIdOf, folderDirectory, topChildrenOf, topSongsOf } from './folde
 import { attributesOf } from './format/xml.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import {
+  albumPage,
   artistEntries,
-  songEntries,
   toSubsonicAlbums,
   toSubsonicArtists,
   toSubsonicFolders,
@@ -68,11 +68,8 @@ async function indexes(call: Call): Promise<Content> {
   return { indexes: { ...fields, index, ...(!view.isEmpty && { child: await topSongsOf(call, tree) }) } };
 }
 
-async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: LazyList<Content> }> {
-  const { library } = call.scope;
-  const { album, tracks } = found(await library.album(id, { withHolders: false }), 'album');
-  const [shown] = await toSubsonicAlbums(call, [album]);
-  return { album: shown as Content, song: await songEntries(call, tracks) };
+async function albumWithSongs(call: Call, id: string): ReturnType<typeof albumPage> {
+  return albumPage(call, found(await call.scope.library.album(id, { withHolders: false }), 'album'));
 }
 
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;

@@ -249,6 +249,15 @@ export async function songEntries(call: Call, songs: LazyList<SongJson>): Promis
   return songs.map((song) => songShown(asker, song));
 }
 
+/** An album and its songs. */
+export async function albumPage(
+  call: Call,
+  { album, tracks }: { readonly album: AlbumJson; readonly tracks: LazyList<SongJson> },
+): Promise<{ readonly album: Content; readonly song: LazyList<Content> | readonly Content[] }> {
+  const asker = await askerOf(call);
+  return { album: albumShown(asker, album), song: await tracks.map((song) => songShown(asker, song)).unlessShort() };
+}
+
 /** Like `songEntries`. Songs that nobody has any more, or that are outside the limit, are left out. */
 export const songEntriesOf = async (call: Call, ids: readonly SongId[]): Promise<LazyList<Content>> =>
   songEntries(call, await call.scope.songs.list(ids, { withHolders: false }));

@@ -10,10 +10,10 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { NO_COPIES } from '../test/lab/peers.ts';
 import { until } from '../test/lab/until.ts';
-import { writeFullSizeAlbums } from './music-apps/full-size-albums.ts';
+import { LONG_ALBUMS, writeFullSizeAlbums } from './music-apps/full-size-albums.ts';
 import { startMstream } from './music-apps/mstream.ts';
-import { findAlbums, type Server, streamAlbum, syncBySearch } from './music-apps/sessions.ts';
-import { browsing, byTurns, type Contender, costOfWork, PLAYING, STREAMING, type Work } from './music-apps/turns.ts';
+import { findAlbums, type Server, showCover, streamAlbum, syncBySearch } from './music-apps/sessions.ts';
+import { browsing, byTurns, type Contender, costOfWork, PLAYING, STREAMING } from './music-apps/turns.ts';
 import { startProgram } from './program.ts';
 import { mebibytes, printHeader, printResult, time } from './rows.ts';
 import { analyseInstantly } from './scale/analysis.ts';
@@ -41,10 +41,6 @@ async function startPeer(music: string, data: string): Promise<Server & AsyncDis
 
 function print(name: string, [ours = 0, theirs = 0]: readonly number[], format = time): void {
   printResult(name, format(ours), `mStream: ${format(theirs)}, ${(theirs / ours).toFixed(2)} times as much`);
-}
-
-async function compare(servers: readonly Contender[], works: readonly Work[], where = ''): Promise<void> {
-  for (const work of works) print(`CPU time of ${work.name}${where}`, await byTurns(servers, work));
 }
 
 using root = mkdtempDisposableSync(join(tmpdir(), 'bench-music-apps-'));
@@ -80,8 +76,7 @@ await using mstream = await startMstream(join(root.path, 'mstream'));
 const [ours, theirs] = await Promise.all([whenReady(peer), whenReady(mstream)]);
 const memory = (): number[] => [ours, theirs].map(({ child }) => privateMiB(child));
 print('memory after a restart', memory(), mebibytes);
-await compare([ours, theirs], [...PLAYING, ...browsing(songs)]);
-print('memory afterwards', memory(), mebibytes);
+for (const work of browsing(songs)) print(`CPU time of ${work.name}`, await byTurns([ours, theirs], work));
 
 const noMusic = join(root.path, 'no-music');
 mkdirSync(noMusic);
@@ -93,6 +88,14 @@ await until(
 );
 const other = await whenReady(otherPeer);
 printResult('CPU time of streaming 1 GB while fetching and storing it', time(await costOfWork(other, STREAMING)), '');
-// A cover is only stored with a song.
-for (const album of other.albums) await streamAlbum(other, album);
-await compare([other, theirs], PLAYING, ', from copies');
+// A cover is stored when it is first shown, but only if one of its songs is stored.
+for (const album of other.albums.slice(LONG_ALBUMS)) await streamAlbum(other, album);
+for (const album of other.albums) await showCover(other, album);
+await untilQuiet(other.child);
+
+for (const work of PLAYING) {
+  const [ownMs = 0, copiesMs = 0, theirMs = 0] = await byTurns([ours, other, theirs], work);
+  print(`CPU time of ${work.name}`, [ownMs, theirMs]);
+  print(`CPU time of ${work.name}, from copies`, [copiesMs, theirMs]);
+}
+print('memory afterwards', memory(), mebibytes);

@@ -9,7 +9,7 @@ import { picture } from '../years/media.ts';
 
 /** Their covers are more than the program keeps in memory. */
 const ALBUMS = 100;
-export const LONG_ALBUMS = 4;
+export const LONG_ALBUMS = 2;
 const TRACKS = 10;
 const SOUND_BYTES = 6_000_000;
 const COVER_PIXELS = 1_000;

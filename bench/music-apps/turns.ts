@@ -1,7 +1,7 @@
 // The work that servers are compared on. They take turns, so that other load on the machine affects them alike.
 import assert from 'node:assert/strict';
 import { quantile } from '../figures.ts';
-import { costOfOne } from '../scale/cost.ts';
+import { threadsCpuMs } from '../scale/usage.ts';
 import { LONG_ALBUMS } from './full-size-albums.ts';
 import {
   listNewest,
@@ -45,7 +45,7 @@ export const STREAMING: Work = {
 };
 
 const covers = (name: string, isEmbedded: boolean): Work =>
-  repeated(name, 150, (server, index) => {
+  repeated(name, 100, (server, index) => {
     const albums = server.albums.filter(({ isCoverEmbedded }) => isCoverEmbedded === isEmbedded);
     return showCover(server, albums[index % albums.length]!);
   });
@@ -54,7 +54,7 @@ export const PLAYING: readonly Work[] = [
   STREAMING,
   covers('an original cover beside the songs', false),
   covers('an original cover in the tags', true),
-  repeated('`getAlbum`', 1_000, (server, index) => openAlbum(server, server.albums[index % LONG_ALBUMS]!)),
+  repeated('`getAlbum`', 500, (server, index) => openAlbum(server, server.albums[index % LONG_ALBUMS]!)),
 ];
 
 const SEARCHES = 200;
@@ -70,13 +70,14 @@ export const browsing = (songs: number): readonly Work[] => [
     },
   },
   repeated('a full sync by `search3`', 1, async (server) => assert.equal(await syncBySearch(server), songs)),
-  repeated('the 50 newest albums', 100, listNewest),
+  repeated('the 50 newest albums', 50, listNewest),
 ];
 
 /** @returns milliseconds of the server's CPU time */
 export async function costOfWork(server: Contender, { run }: Work): Promise<number> {
-  let times = 0;
-  return (await costOfOne(server.child, async () => (times = await run(server)))) / times;
+  const beforeMs = threadsCpuMs(server.child);
+  const times = await run(server);
+  return (threadsCpuMs(server.child) - beforeMs) / times;
 }
 
 /** @returns milliseconds of CPU time for each server */

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Browser } from 'playwright-core';
 import type { SongListJson } from '../lib/api/song-list.ts';
+import { becomesTrue } from '../test/browser/app-parts/visitor.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
 import { findChromium } from '../test/fixtures/chromium.ts';
 import { PROGRAM, startProgram } from './program.ts';
@@ -49,7 +50,7 @@ async function measure(browser: Browser, program: string, songs: number, data: s
   try {
     await page.goto(`${peer.http}/songs`);
     await page.locator('.song-title').first().dblclick();
-    await page.waitForFunction('window.hasSounded');
+    await becomesTrue(page, 'window.hasSounded');
     const playing = seconds();
     await page.close();
 

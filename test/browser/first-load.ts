@@ -7,8 +7,9 @@ import { computer } from '../fixtures/computer.ts';
 import { PASSWORD, privateHouse } from '../fixtures/private-house.ts';
 import { settled } from '../fixtures/settled.ts';
 import { home, type Home, tags } from '../fixtures/whole-peer.ts';
+import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
-import { becomesTrue, hold, type Watch } from './app-parts/visitor.ts';
+import { becomesTrue, hold, REFUSED, type Watch } from './app-parts/visitor.ts';
 
 /** Lists the page's requests in `asked`, apart from the probes of a slow computer, and notes the stream's keep-alive. */
 const RECORD = `{
@@ -18,7 +19,10 @@ const RECORD = `{
     if (options?.credentials !== 'omit') asked.push(String(path));
     const response = await send(path, options);
     if (String(path).startsWith('/api/events')) {
-      const write = (text) => void (window.isAtRest ||= text.includes('still here'));
+      const write = (text) => {
+        window.isAtRest ||= text.includes('still here');
+        window.hasEvents ||= text.includes('event: ');
+      };
       response.clone().body.pipeThrough(new TextDecoderStream()).pipeTo(new WritableStream({ write })).catch(() => {});
     }
     return response;
@@ -31,13 +35,17 @@ async function withSong(t: Test): Promise<Home> {
   return folders;
 }
 
+/** A computer that has just started may announce real changes, such as its roles, so this loads until there are none. */
 async function firstLoad(watch: Watch, url: string, person: { name: string; password?: string }): Promise<string[]> {
-  const page = await watch.open();
-  await page.addInitScript(RECORD);
-  await watch.visit(url, { ...person, page });
-  await becomesTrue(page, 'window.isAtRest');
-  await watch.settled(page);
-  return page.evaluate<string[]>('asked');
+  const load = async () => {
+    const page = await watch.open();
+    await page.addInitScript(RECORD);
+    await watch.visit(url, { ...person, page });
+    await becomesTrue(page, 'window.isAtRest');
+    await watch.settled(page);
+    return page.evaluate<{ asked: string[]; hasEvents: boolean }>('({ asked, hasEvents })');
+  };
+  return (await until('nothing changes during a load', load, ({ hasEvents }) => !hasEvents)).asked;
 }
 
 const repeated = (paths: readonly string[]): string[] => paths.filter((path, at) => paths.indexOf(path) < at);
@@ -76,6 +84,7 @@ appTest('a change just before the event stream opens is not missed', async (t, w
 appTest('a session that has changed before the event stream opens is read again', async (t, watch) => {
   const study = await privateHouse(t, { Anna: 'owner' }, await withSong(t));
   const page = await watch.open();
+  watch.expect(REFUSED);
   await page.route(
     '**/api/session',
     async (route) => {

@@ -62,7 +62,8 @@ effect(() => {
   if (!hasAccess.value) return undefined;
   const ids = activeDevices.value;
   const askAgain = (): void => {
-    if (!ids.every((id) => onlineDevices.peek()?.includes(id))) refreshDevices();
+    // The first list may still be on its way.
+    if (ids.some((id) => onlineDevices.peek()?.includes(id) === false)) refreshDevices();
   };
   const timer = setTimeout(askAgain, KNOWN_MS);
   return () => clearTimeout(timer);

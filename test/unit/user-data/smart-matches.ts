@@ -10,6 +10,7 @@ import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
 import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
 
+const RECORDING = '7d1c2f4e-93ab-4c55-8e10-5b6a0f2d9c31';
 const RULES = [
   { all: [{ field: 'plays', op: 'is', value: 0 }], order: [{ by: 'random' }], limit: { percent: 50 } },
   { all: [{ field: 'starred', op: 'is', value: true }], order: [{ by: 'plays', descending: true }] },
@@ -76,3 +77,20 @@ for (const stored of RULES) {
     t.ok(before?.songs.length);
   });
 }
+
+t.test('a preview lists a recording once, on its first album, from the moment that a second has it', async (t) => {
+  const library = emptyLibrary();
+  const none = new Map<SongId, never>();
+  const groups = { stars: new Set<string>(), ratings: none };
+  const listening = { plays: none, stars: none, skips: none, ratings: none, playlists: none, groups };
+  const albums = async (descending: boolean): Promise<unknown> => {
+    const rules = decodeRules({ all: [{ field: 'plays', op: 'is', value: 0 }], order: [{ by: 'album', descending }] });
+    const { songs } = await inTurns(findPreview({ library, listening, rules, now: 1e12, seed: '' }, 6));
+    return songs.map((id) => library.song(id)?.albumName);
+  };
+
+  putFiles(library, audioNamed('a'), [file('a', { title: 'Tide', album: 'Reeds', recording: RECORDING })]);
+  t.strictSame(await albums(false), ['Reeds']);
+  putFiles(library, audioNamed('b'), [file('b', { title: 'Tide', album: 'Hits', recording: RECORDING })]);
+  t.strictSame([await albums(false), await albums(true)], [['Hits'], ['Reeds']]);
+});

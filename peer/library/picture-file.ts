@@ -1,5 +1,6 @@
-// Reads a cover from the music folders, for the picture process. That spares the peer reading megabytes and passing them
-// on. The peer still handles every failure, by reading the cover itself.
+// Reads a cover straight from the music folders, and verifies it by its id alone. The picture process uses this too,
+// which spares the peer passing megabytes on. Nothing is reported from here: after any failure, the peer takes the full
+// route (artwork.ts), which notices damage and tries copies and other computers.
 import { dirname } from 'node:path';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
 import type { Cover } from '../../lib/music/file-details.ts';
@@ -11,6 +12,7 @@ import { readAt } from '../../storage/open-files.ts';
 import { FolderCovers } from '../../storage/scanner/covers/folder-covers.ts';
 import { namesIn } from '../../storage/scanner/tags/beside-music.ts';
 import { picturesIn } from '../../storage/scanner/tags/details.ts';
+import { likelyPictures } from '../../storage/scanner/tags/likely-pictures.ts';
 import { surroundingTags } from '../../storage/scanner/tags/surrounding-tags.ts';
 
 /** A cover that the last scan found in or beside one of this computer's music files. */
@@ -44,6 +46,8 @@ async function* embeddedPictures({ songPath, layout }: LocalCover): AsyncGenerat
 
   await using file = await open(pathOnDisk(songPath));
   const prefix = await readAt(file, 0, prefixBytes);
+  yield* likelyPictures(prefix);
+
   const suffix = await readAt(file, prefixBytes + payloadBytes, suffixBytes);
   const { parsed } = await surroundingTags(layout, { prefix, suffix });
   for (const { data } of picturesIn(parsed)) yield data;

@@ -45,7 +45,7 @@ async function firstLoad(watch: Watch, url: string, person: { name: string; pass
     await watch.settled(page);
     return page.evaluate<{ asked: string[]; hasEvents: boolean }>('({ asked, hasEvents })');
   };
-  return (await until('nothing changes during a load', load, ({ hasEvents }) => !hasEvents)).asked;
+  return (await until('nothing changes during a load', load, ({ hasEvents }) => !hasEvents)).value.asked;
 }
 
 const repeated = (paths: readonly string[]): string[] => paths.filter((path, at) => paths.indexOf(path) < at);

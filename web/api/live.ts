@@ -134,14 +134,14 @@ const wantedStream = computed(() => {
   return urlOf('GET /api/events', { query });
 });
 
-/** Whether the first stream has opened, has failed, or is taking too long. */
-const isFirstStreamSettled = signal(false);
+/** True from the start of `listen` until the first stream has opened, has failed, or is taking too long. */
+const isFirstStreamDue = signal(false);
 /** Whether the page has read anything that a stream which opens now would not keep up to date. */
 let hasRead = false;
 
 /** Reads wait for the first stream. Otherwise they would have to be repeated, in case of a change in between. */
 const mayRead = computed(
-  () => isFirstStreamSettled.value || !isConnected.value || (session.value !== undefined && !wantedStream.value),
+  () => !isFirstStreamDue.value || !isConnected.value || (session.value !== undefined && !wantedStream.value),
 );
 
 function beforeRead(path: string): Promise<void> | undefined {
@@ -221,6 +221,7 @@ function refreshOnReturn(condition: ReadonlySignal<boolean>): void {
  * open. When the stream ends, it is requested again, from another computer if necessary.
  */
 export async function listen(): Promise<never> {
+  isFirstStreamDue.value = true;
   void connection.watch();
   void watchOwnComputer(needsLogin);
   // The stream can outlive a short absence, during which views were answered from the downloads.
@@ -234,7 +235,7 @@ export async function listen(): Promise<never> {
   for (;;) {
     const url = await nextStream();
     relay();
-    const settle = (): void => void (isFirstStreamSettled.value = true);
+    const settle = (): void => void (isFirstStreamDue.value = false);
     setTimeout(settle, FIRST_STREAM_MS);
     const askedStandIn = standIn.peek();
     const answer = await fetchWithFailover(url, { isStream: true }).catch(() => undefined);

@@ -10,7 +10,7 @@ import { nameOf } from '../../api/status.ts';
 import { showError } from '../../components/toast.tsx';
 import { volume } from './sound-settings.ts';
 import { isAtParty } from './party.ts';
-import { onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
+import { haveDevicesFailed, onlineDevices, playsHere, isMine, shown, activeDevices } from './shared-queue.ts';
 import { number } from '../../locales/format.ts';
 import { devices as words } from '../../locales/texts.ts';
 import { hasFixedVolume, volumeProbed } from '../engine/fixed-volume.ts';
@@ -45,8 +45,10 @@ export const elsewhere = computed<string | undefined>(() => {
 });
 
 export const refreshDevices = oneAtATime(async () => {
+  const listed = api('GET /api/devices');
+  listed.catch(() => (haveDevicesFailed.value = true));
   // A slider that is being dragged must not jump back to the level that the device had a moment ago.
-  devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
+  devices.value = (await listed).map((one) => ({ ...one, ...untold.get(one.id) }));
   onlineDevices.value = devices.value.map(({ id }) => id);
   await volumeProbed;
   // A system update can unlock an iPad's volume.

@@ -26,6 +26,7 @@ import { queueToShow, stateOf } from './queue-to-show.ts';
 import { post, QueueUpdates, type Update } from './queue-updates.ts';
 import {
   activeDevices,
+  haveDevicesFailed,
   isMine,
   isSame,
   onlineDevices,
@@ -101,8 +102,8 @@ export class QueueSync {
       void changes.corrections.value;
       if (!hasAccess.value) return;
       if (!this.#updates.isEmpty) void this.#updates.send();
-      // Which queue to show depends on the devices that are online.
-      else if (deviceList.value !== undefined) this.#refresh();
+      // Which queue to show depends on the devices that are online, so the first read waits for their list.
+      else if (deviceList.value !== undefined || haveDevicesFailed.value) this.#refresh();
     });
     // A book may have been cut into other files. One that is playing finds out with its next report.
     changes.catalog.subscribe(() => {

@@ -23,6 +23,7 @@ export const shown = computed(() => selectedQueue.value ?? ownQueue.value);
 export const activeDevices = signal<readonly string[]>([device]);
 /** Undefined until the list has loaded. */
 export const onlineDevices = signal<readonly string[] | undefined>(undefined);
+export const haveDevicesFailed = signal(false);
 
 /** True if the sound comes from this page. */
 export const playsHere = computed(() => isPlayerTab.value && activeDevices.value.includes(device));

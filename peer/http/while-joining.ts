@@ -17,6 +17,9 @@ const ALSO_INCOMPLETE: ReadonlySet<RouteName> = new Set([
   'POST /api/login',
 ]);
 
+/** The routes that change accounts. A computer that doesn't know the owners yet would let its own login act as one. */
+const CHANGES_ACCOUNTS = /^POST \/api\/(invitations|network\/close|profiles|users)\b/;
+
 const progressOf = async (core: Core): Promise<JoiningProgress | undefined> =>
   (await core.session().catch(() => undefined))?.joining.progress;
 
@@ -33,14 +36,15 @@ export async function refuseAppWhileJoining(core: Core): Promise<void> {
 
 /** @throws PeerError BUSY */
 export async function refuseWhileJoining(caller: Caller, name: RouteName, { scope }: Route): Promise<void> {
-  if (scope === 'none' && !ALSO_INCOMPLETE.has(name)) return;
   const { core, access, request } = caller;
+  const changesAccounts = !core.open && CHANGES_ACCOUNTS.test(name);
+  if (scope === 'none' && !ALSO_INCOMPLETE.has(name) && !changesAccounts) return;
   const progress = await progressOf(core);
   if (!progress) return;
 
   // A person's limit, or their new password, may be among what is missing, so accounts always wait for the end.
   const needsAccount = !core.open && !(await access.managesComputer(request));
-  if (needsAccount) throw refusal(progress);
+  if (needsAccount || changesAccounts) throw refusal(progress);
   if (name === 'GET /api/status') return;
 
   const isPerson = (await access.visitorOf(request)).kind === 'person';

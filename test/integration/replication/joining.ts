@@ -7,6 +7,7 @@ import { mp3 } from '../../fixtures/audio.ts';
 import { busyComputer, computer, type Computer } from '../../fixtures/computer.ts';
 import { addBulk, holdFetches, progressOf, untilJoining } from '../../fixtures/houses/joining.ts';
 import { interrupt } from '../../fixtures/peer.ts';
+import { asMachine, PASSWORD, privateHouse } from '../../fixtures/private-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -76,6 +77,24 @@ t.test('the fetch outlasts a restart and the absence of its source', async (t) =
 
   await hall.peer.stop();
   t.equal(await progressOf((await busyComputer(t, 'hall', hall)).peer), undefined, 'it stays finished');
+});
+
+t.test("a new computer's login can't act as an owner before it knows the owners", async (t) => {
+  const study = await privateHouse(t, { Anna: 'owner' });
+  await addBulk(study);
+  const fetches = holdFetches(t);
+  const networkKey = (await study.core.network.show()).code as string;
+  const { peer: hall } = await busyComputer(t, 'hall', undefined, { networkKey });
+  await untilJoining(hall);
+
+  const addOwner = () => asMachine(hall, '/api/users/add', { name: 'Ben', rank: 'owner', password: PASSWORD });
+  const refused = { status: 429, json: { error: { reason: 'joining' } } };
+  t.match(await addOwner(), refused);
+
+  await interrupt(study);
+  fetches.cut();
+  await until('the fetch pauses', async () => (await progressOf(hall))?.isPaused, Boolean);
+  t.match(await addOwner(), refused, 'also while the fetch is paused');
 });
 
 t.test('a computer that was only switched off keeps answering, however much it has missed', async (t) => {

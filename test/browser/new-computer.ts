@@ -85,7 +85,9 @@ appTest('the page plays through another computer, and goes back without interrup
 });
 
 appTest('in a private house, a person logs in through the other computer and stays logged in', async (t, watch) => {
-  const study = await privateHouse(t, { Anna: 'owner', Ben: 'member' }, await withSong(t), REACHABLE);
+  const folders = await withSong(t);
+  const study = await privateHouse(t, { Anna: 'owner', Ben: 'member' }, folders, REACHABLE);
+  await asMachine(study, '/api/inbox', { path: folders.music });
   await addBulk(study);
   await settled(study);
   const fetches = holdFetches(t);
@@ -102,10 +104,44 @@ appTest('in a private house, a person logs in through the other computer and sta
   const login = await page.request.post(`${hall.httpUrl}/api/login`, { data: { name: 'Ben', password: PASSWORD } });
   t.equal(login.status(), 429, "the new computer, which may lack a person's limit, lets nobody in");
 
+  await page.getByRole('link', { name: 'Albums' }).first().click();
+  await page.getByRole('link', { name: 'Upload music' }).first().click();
+  const choosing = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Choose files' }).click();
+  const piece = page.waitForResponse((one) => one.url().includes('/files/0') && one.request().method() === 'POST');
+  await (await choosing).setFiles({ name: 'Wick.wav', mimeType: 'audio/wav', buffer: wav({ tags: tags('Wick') }) });
+  t.equal((await piece).status(), 200, 'an upload goes through the other computer too');
+
   fetches.release();
   await playsOnAtHome(page, hall);
   await page.reload();
   await page.getByRole('button', { name: 'Ben: settings and more' }).waitFor();
+});
+
+appTest('a page that cannot reach the other computer shows the library when the fetch ends', async (t, watch) => {
+  const study = await computer(t, 'study', await withSong(t), REACHABLE);
+  await study.api.act('playlists', { name: 'Evening' });
+  await addBulk(study.peer);
+  const fetches = holdFetches(t);
+  watch.expect(REFUSED_FOR_NOW);
+  const hall = await newComputer(t, 'hall');
+
+  // In a large house, the fetch ends well after the last event about the library.
+  const { joining } = await hall.core.session();
+  fetches.release();
+  await settled(study.peer, hall);
+  Object.defineProperty(joining, 'progress', { value: { percent: 99, isPaused: false }, configurable: true });
+
+  const page = await watch.open();
+  watch.expect(UNREACHABLE);
+  await page.route(`*://*:${new URL(study.peer.httpUrl).port}/**`, (route) => route.abort());
+  await watch.visit(`${hall.httpUrl}/songs`, { name: 'Anna', page });
+  await page.getByText('is still fetching your library').first().waitFor();
+  await watch.settled(page);
+
+  Reflect.deleteProperty(joining, 'progress');
+  await page.locator('.song-title', { hasText: 'Lantern' }).waitFor();
+  await page.getByRole('link', { name: 'Evening' }).first().waitFor();
 });
 
 appTest('two new computers never stand in for each other, also when their source has gone', async (t, watch) => {

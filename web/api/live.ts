@@ -7,7 +7,7 @@ import { type QueryOf, requestHooks, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
 import { connection, fetchWithFailover, isAtOwnAddress, standIn, watchOwnComputer } from './machines.ts';
 import { SIGN } from './requests.ts';
-import { hasAccess, needsLogin, openSession, permanentName, session } from './session.ts';
+import { hasAccess, joining, needsLogin, openSession, permanentName, session } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
 
@@ -228,6 +228,8 @@ export async function listen(): Promise<never> {
   refreshOnReturn(isConnected);
   // The session and the status describe the computer that answered, also in a tab that holds no stream.
   refreshOnReturn(isAtOwnAddress);
+  // What a new computer has refused may be available once another stands in for it, or its fetch pauses or ends.
+  computed(() => standIn.value ?? joining.value?.isPaused).subscribe(() => hasRead && refresh());
 
   followOtherTabs();
   await playerTabChosen;

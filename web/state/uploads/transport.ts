@@ -1,6 +1,6 @@
 // Sends the upload client's requests from a browser. Pieces use XMLHttpRequest, because fetch reports no progress.
 import { UploadError, type UploadTransport } from '../../../lib/api/upload-client.ts';
-import { accessToken, fetchWithFailover, machines } from '../../api/machines.ts';
+import { accessToken, fetchWithFailover, machines, standIn } from '../../api/machines.ts';
 import type { ChosenFile } from './files.ts';
 
 /** A connection that has died without a reset would otherwise hang for minutes. */
@@ -23,7 +23,7 @@ export const sendFromBrowser: UploadTransport<ChosenFile> = async ({ method, pat
   signal?.throwIfAborted();
 
   // After a failed piece, the client asks for the upload's state, and that request fails over.
-  const url = machines.peek()[0]?.url ?? location.origin;
+  const url = standIn.peek() ?? machines.peek()[0]?.url ?? location.origin;
   const request = new XMLHttpRequest();
   request.open(method, url + path);
   request.setRequestHeader('content-type', 'application/octet-stream');

@@ -4,6 +4,7 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import { needsLogin, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
+import { knownAdded } from './known-added.ts';
 import type { Queue } from './queue.ts';
 import type { Owner } from './shared-queue.ts';
 
@@ -13,14 +14,6 @@ const KEPT_SONGS = 20;
 
 /** What has changed in the queue without the peers knowing: only the position in it, or its songs too. */
 export const unsent = signal<'list' | 'place' | undefined>(undefined);
-
-/** The added entries that this page's queue has had since it last matched a peer's. One that it lacks by now has played
- *  or was removed here. Any other that a peer has is still waiting. */
-export const knownAdded = new Set<EntryId>();
-
-export function noteAdded({ entries }: Queue): void {
-  for (const { id, isAdded } of entries) if (isAdded) knownAdded.add(id);
-}
 
 /** Releases before 0.5 didn't store the optional fields. */
 export interface KeptPlace extends Partial<Pick<QueueJson, 'repeat' | 'sleep'>> {

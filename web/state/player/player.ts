@@ -13,7 +13,7 @@ import { device, becomePlayerTab } from '../../api/this-device.ts';
 import { showError, showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { isAbandoned } from './abandoned.ts';
-import { knownAdded } from './place.ts';
+import { knownAdded } from './known-added.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import './engine-events.ts';
 import './sound-settings.ts';

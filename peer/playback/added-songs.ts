@@ -36,7 +36,7 @@ export function withOneTurnEach(
   if (update.keepAdded && !(to > before.index && before.entries[to]?.isAdded)) return contents;
 
   // A move doesn't pass a song that its device didn't know of, because the device was offline, or the song was added
-  // just after the next one had begun. A page says which it knew. For other devices, the time of the move tells.
+  // just after the next one had begun. A page that was offline says which it knew. Otherwise the move's time tells.
   const passed = before.entries.slice(before.index + 1, to < before.index ? undefined : to);
   const waiting = passed.filter(({ isAdded }) => isAdded).filter(playableIn(before, context.rules));
   const known = update.knownAdded && new Set(update.knownAdded);

@@ -79,12 +79,11 @@ export function alsoHereLines(names: readonly string[] = []): string[] {
 /** Lists each cause with its evidence and advice. The first finding is the one to fix first. */
 export function findingLines(findings: readonly Finding[], { width, colors }: Look): string[] {
   const columns = Math.min(width, WIDTH_MAX);
-  return findings.flatMap(({ id, cause, evidence, advice }, i) => [
+  return findings.flatMap(({ cause, evidence, advice }, i) => [
     ...(i === 1 ? ['Other findings:', ''] : []),
     ...wrapped(cause, columns).map((line) => colors.yellow(line)),
     ...wrapped(evidence, columns - INDENT).map((line) => `  ${colors.dim(line)}`),
     ...wrapped(advice, columns - INDENT).map((line) => `  ${line}`),
-    `  ${colors.dim(`Learn more: docs/reference/doctor.md#${id}`)}`,
     ...(i < findings.length - 1 ? [''] : []),
   ]);
 }

@@ -1,5 +1,4 @@
 // Applies the rules to an examination's evidence. A finding is a cause, with its evidence and advice.
-// docs/reference/doctor.md has a section for each.
 import { type Part, partsOf } from '../../lib/advice.ts';
 import type { Evidence, Rule, Diagnosis } from './evidence.ts';
 import * as between from './faults-between.ts';

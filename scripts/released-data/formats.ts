@@ -1,4 +1,4 @@
-// Stores on the attic what each of the data formats 2 to 8 added. docs/reference/releases.md lists the formats.
+// Stores on the attic what each of the data formats 2 to 8 added. Release 0.N wrote format N.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { placeholder } from '../../peer/library/placeholder.ts';

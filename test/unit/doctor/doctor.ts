@@ -255,7 +255,7 @@ t.test('commands stay whole on narrow screens, and names cannot steer a terminal
     width: 40,
   });
   t.ok(lines.some((line) => line.includes(`--join 192.168.1.20 ${'x'.repeat(60)}`)));
-  t.ok(lines.filter((line) => !line.includes('--join')).every((line) => line.length <= 50));
+  t.ok(lines.filter((line) => !line.includes('--join')).every((line) => line.length <= 40));
   t.notMatch(lines.join(''), /\u001b/);
 });
 

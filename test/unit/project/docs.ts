@@ -212,9 +212,9 @@ t.test('the table of releases lists those that are tested and this one, and no o
   t.strictSame(documents.filter((path) => Object.values(COMMITS).some((commit) => read(path).includes(commit))), [page]);
 });
 
-t.test('every finding of doctor has its section, with its exit code, and no other is there', async (t) => {
-  const sections = [...read('docs/reference/doctor.md').matchAll(/^### (\S+)\n\nExit code (\d+)\./gm)].map(([, id, code]) => [id, Number(code)]);
-  t.same(sections, Object.entries(EXIT_CODES));
+t.test('every finding of doctor is listed with its exit code, and no other is there', async (t) => {
+  const rows = rowsOf(read('docs/reference/doctor.md'), 'Finding').map(([id, code]) => [id?.replaceAll('`', ''), Number(code)]);
+  t.strictSame(rows, Object.entries(EXIT_CODES).toSorted(([, a], [, b]) => a - b));
 });
 
 t.test('every link inside of the documents leads somewhere', async (t) => {

@@ -2,6 +2,18 @@
 // 1. A book continues where that person heard it last (places.ts).
 // 2. What plays is what the queue showed, and never a song that its owner has hidden.
 // 3. A play counts for the person who started it.
+//
+// These are all the allowances:
+// - After a crash, or when a queue loses its device as computers meet again, the last minute is heard twice.
+// - A queued song plays again after Previous, on Repeat one, while the computers are apart, or if a page was away with
+//   its own copy of the queue. It needn't play if it was removed, or its queue was replaced knowingly.
+// - A command that was held up while the computers were apart starts its device up to HELD_UP_MS further on.
+// - If another computer stops a page after a split, the page's former computer counts up to UNNOTICED_MS more.
+// - A late place that is further on may win or lose, outside the scripted trips of trip.ts.
+// - A late place that arrives while another device plays the book holds until that device's next report.
+// - If one person hears one book on two devices at once, either place wins.
+// - If a computer's clock is wrong, a place only beats those that its writer knew of, and a place that a browser sends
+//   late may win or lose.
 import type { Millis } from '../../../lib/time.ts';
 import { clockText, offsetOf, type Person, type Song, starterOf, type Work, workOf } from './music.ts';
 import { type Knowledge, Places, type Question, type Range, type Stretch } from './places.ts';

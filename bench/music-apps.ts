@@ -83,7 +83,8 @@ mkdirSync(noMusic);
 await using otherPeer = await startPeer(noMusic, join(root.path, 'other-data'));
 await until(
   'the other computer knows all songs',
-  () => syncBySearch(otherPeer),
+  // A new computer refuses music apps until it has the library.
+  () => syncBySearch(otherPeer).catch(() => 0),
   (known) => known === songs,
 );
 const other = await whenReady(otherPeer);

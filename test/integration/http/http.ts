@@ -187,7 +187,7 @@ t.test('the description lists every route, with its audience', async (t) => {
   }
   t.equal(listed.length, Object.keys(routes).length);
   t.same(json.paths['/api/forget'].post.security, [{ token: [] }, { session: [] }]);
-  t.equal(json.paths['/api/search'].get.parameters.length, 4);
+  t.equal(json.paths['/api/search'].get.parameters.length, 5);
   t.ok(json.paths['/api/status'].get.responses[200].content['application/json'].schema.properties.replication);
 });
 

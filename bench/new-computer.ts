@@ -1,4 +1,4 @@
-// How long after a new computer's start its page plays a song of a heavy listener's house, and how long the fetch takes.
+// Measures the time from a new computer's start until its page plays a song, and until it has a heavy listener's data.
 //   node bench/new-computer.ts [--songs N] [--baseline PROGRAM]     default: 100,000 songs; PROGRAM is another bundle
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 // Measures how soon a song that somebody searches for plays during a first scan on a slow disk, and what that costs the
-// scan, beside release 0.8 and MPD. It fails if a target is missed.
+// scan, beside release 0.10 and MPD. It fails if a target is missed.
 // Needs the lab, `bindfs`, `mpd`, ffmpeg, SPOTIFY_PEER_SHARED, an otherwise idle computer, and 1.3 GB in TMPDIR.
 //   node bench/requested-song.ts
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Millis } from '../lib/time.ts';
-import { EIGHTH, releasedMissing, releasedProgram } from '../test/fixtures/released.ts';
+import { releasedMissing, releasedProgram, TENTH } from '../test/fixtures/released.ts';
 import { shareMissing } from '../test/lab/share.ts';
 import { type Album, WAITING, writeAlbums } from './requested-song/albums.ts';
 import {
@@ -56,7 +56,7 @@ const playVerdict = ({ album }: Search, ms: Millis): string => verdict(ms, PLAY_
 async function measure(setting: Setting): Promise<void> {
   const { folder, disk, music } = setting;
   const mpd = await measureMpdScan(join(folder, 'mpd'), { music: disk.path, files: music.paths.length });
-  const released = await scanWithSearches({ ...setting, program: releasedProgram(EIGHTH) }, BY_PATH);
+  const released = await scanWithSearches({ ...setting, program: releasedProgram(TENTH) }, BY_PATH);
   const byPath = await scanWithSearches(setting, BY_PATH);
   const byTags = await scanWithSearches(setting, [BY_TAGS]);
   const fromAfar = await searchFromSecondComputer(setting, FROM_AFAR);
@@ -64,7 +64,7 @@ async function measure(setting: Setting): Promise<void> {
   printHeader();
   for (const [i, search] of BY_PATH.entries()) {
     const ms = byPath.playMs[i] as Millis;
-    printResult(nameOf(search), time(ms), `0.8: ${time(released.playMs[i] as Millis)}; ${playVerdict(search, ms)}`);
+    printResult(nameOf(search), time(ms), `0.10: ${time(released.playMs[i] as Millis)}; ${playVerdict(search, ms)}`);
   }
   for (const [i, search] of FROM_AFAR.entries()) {
     const ms = fromAfar[i] as Millis;
@@ -76,16 +76,16 @@ async function measure(setting: Setting): Promise<void> {
   const times = (ratio: number): string => `${Number(ratio.toFixed(3))} times`;
   const timeRatio = ({ scanMs }: SearchedScan): number => scanMs / released.scanMs;
   const readRatio = ({ readBytes }: SearchedScan): number => readBytes / music.bytes;
-  const duration = (scan: SearchedScan): string => `${time(scan.scanMs)}, ${times(timeRatio(scan))} 0.8's`;
+  const duration = (scan: SearchedScan): string => `${time(scan.scanMs)}, ${times(timeRatio(scan))} 0.10's`;
   const reading = (scan: SearchedScan): string => `${times(readRatio(scan))} the library`;
   const timeVerdict = verdict(timeRatio(byPath), TIME_RATIO_MAX, times);
   const readVerdict = verdict(readRatio(byPath), READ_RATIO_MAX, times);
-  const releasedTime = `0.8: ${time(released.scanMs)}`;
+  const releasedTime = `0.10: ${time(released.scanMs)}`;
 
   printResult('the whole scan', duration(byPath), `${releasedTime}; MPD: ${time(mpd.wallMs)}; ${timeVerdict}`);
-  printResult('read from the disk', reading(byPath), `0.8: ${reading(released)}; ${readVerdict}`);
+  printResult('read from the disk', reading(byPath), `0.10: ${reading(released)}; ${readVerdict}`);
   printResult('the whole scan, with a search by tags alone', duration(byTags), releasedTime);
-  printResult('read from the disk, with a search by tags alone', reading(byTags), `0.8: ${reading(released)}`);
+  printResult('read from the disk, with a search by tags alone', reading(byTags), `0.10: ${reading(released)}`);
 }
 
 const missing = skip || shareMissing() || releasedMissing();

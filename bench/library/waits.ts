@@ -1,7 +1,7 @@
 // Measures the CPU time of what people wait for in a heavy listener's house: the first search, a smart playlist's
 // preview, a music app's folder index, and making a library. It fails if one of them misses its target.
 //
-//     node bench/library/waits.ts [SONGS] [--baseline PROGRAM]     default: 100000; PROGRAM is the bundle of another build
+//     node bench/library/waits.ts [SONGS] [--baseline PROGRAM]     default: 100000; PROGRAM is another build's bundle
 import assert from 'node:assert';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

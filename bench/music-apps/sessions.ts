@@ -1,4 +1,4 @@
-// What a music app asks of a Subsonic server when it syncs, browses and plays. Every answer is checked.
+// Makes a music app's requests for syncing, browsing and playing, and checks every answer.
 import assert from 'node:assert/strict';
 import { crc32 } from 'node:zlib';
 import { send } from '../http.ts';

@@ -1,9 +1,9 @@
-// Pulls cables while music plays on a network speaker, taking turns between a house of this build and one of 0.8.
+// Pulls cables while music plays on a network speaker, taking turns between a house of this build and one of 0.10.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { Millis } from '../../lib/time.ts';
 import { findChromium } from '../../test/fixtures/chromium.ts';
-import { EIGHTH, releasedProgram } from '../../test/fixtures/released.ts';
+import { releasedProgram, TENTH } from '../../test/fixtures/released.ts';
 import { startAvahi } from '../../test/lab/avahi.ts';
 import { openBrowser } from '../../test/lab/browser.ts';
 import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
@@ -145,13 +145,13 @@ function report(current: PlayingHouse, released: PlayingHouse): void {
     const ratio = quantile(now, 0.5) / quantile(before, 0.5);
     const isMissed = ratio > RATIO_MAX;
     const verdict = `${ratio.toFixed(2)} times; goal ${RATIO_MAX}${isMissed ? ' MISSED' : ''}`;
-    console.log(`${claim}, median ms: ${describe(now)} against ${describe(before)} in 0.8; ${verdict}`);
+    console.log(`${claim}, median ms: ${describe(now)} against ${describe(before)} in 0.10; ${verdict}`);
     if (isMissed) process.exitCode = 1;
   }
 }
 
 export async function measurePlaying(durationMs: Millis): Promise<void> {
-  const program = releasedProgram(EIGHTH);
+  const program = releasedProgram(TENTH);
   const endAt = Date.now() + durationMs;
   const houses = await Promise.all([
     PlayingHouse.open({ name: 'playing' }),

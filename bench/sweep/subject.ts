@@ -1,4 +1,4 @@
-// One column of the sweep: a peer on its own copy of the private house, and the heavy listener's logins on it.
+// Prepares a peer for the sweep, with the heavy listener's logins on its own copy of the private house.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';

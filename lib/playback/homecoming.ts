@@ -36,7 +36,7 @@ export function freeQueueId(own: readonly Pick<QueueJson, 'devices' | 'id'>[], d
  * A peer would shuffle a list again, so the queue starts with one song and the others are inserted. It stays paused
  * meanwhile, to keep autoplay from extending it.
  *
- * The queue that is replaced may hold added songs that this one lacks. Those still wait, behind this one's and its book.
+ * The replaced queue may hold added songs that this one lacks. Those still wait, behind this one's and its book.
  * @param known the added entries that this queue has or once had, which the snapshot alone decides about
  */
 export function snapshotOf<Entry extends Listed & { readonly song: { readonly id: string } }>(
@@ -71,7 +71,7 @@ export function snapshotOf<Entry extends Listed & { readonly song: { readonly id
       entries.findLastIndex(({ isAdded }) => isAdded),
     );
 
-  // One insert holds either added songs or songs of the list. A song only counts as picked if it is added on its own.
+  // An insert holds either added songs or songs of the list. A song only counts as picked if it is added on its own.
   const kindAt = (i: number): unknown => entries[i]?.isAdded && (entries[i].isPicked ? i : true);
   const cuts = [...entries.keys()].slice(1, rest).filter((i) => i === 1 || kindAt(i) !== kindAt(i - 1));
 

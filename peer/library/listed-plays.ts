@@ -1,5 +1,5 @@
-// Narrows a history to a library other than Music, which may have a hundredth of its songs. A list that stops when it is
-// full would otherwise look up every song that was ever played, for each request.
+// Narrows a history to a library other than Music, which may have a hundredth of its songs. A list that stops when it
+// is full would otherwise look up every song that was ever played, for each request.
 import type { SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Times, TimesOfSongs } from '../user-data/play.ts';

@@ -31,7 +31,7 @@ export function* findPreview(search: Search, shown: number): Steps<Preview> {
   });
   const compare = (a: number, b: number): number => selection.compare(a, b);
 
-  // Of the tracks of one recording, only the first is listed.
+  // A recording is listed once, by its first track.
   const unshared: number[] = [];
   const firstOfRecording = new Map<SongId, number>();
   yield* visitingScope(search, (track) => {

@@ -1,5 +1,5 @@
-// Tracks a new computer's first fetch of its house's data, during which its library is incomplete. The fetch begins when
-// a pull finds a lot to be missing, and ends when all of that has been merged and indexed. It outlasts a restart.
+// Tracks a new computer's first fetch of its house's data, during which its library is incomplete. The fetch begins
+// when a pull finds a lot to be missing, and ends when all of that has been merged and indexed. It outlasts a restart.
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import { checker } from '../../lib/check.ts';
@@ -33,7 +33,7 @@ type Vectors = ReadonlyMap<PeerId, Vector>;
 
 interface Fetch {
   readonly startedAtMs: number;
-  /** What this computer has to hold in the end. */
+  /** The versions that this computer must reach. */
   readonly targets: Vectors;
 }
 

@@ -23,7 +23,7 @@ export interface FileRange {
   readonly isBackground?: boolean;
   /** As in `PayloadRange`. */
   readonly isDamageAllowed?: boolean;
-  /** As in `PayloadRange`. */
+  /** Has the same meaning as in `PayloadRange`. */
   readonly isBorrowed?: boolean | undefined;
   readonly reach?: Reach;
   readonly signal?: AbortSignal;

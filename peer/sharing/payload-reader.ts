@@ -74,7 +74,7 @@ export const RATE_VISIBLE_MS: Millis = 600_000;
 
 interface Delivery {
   readonly source: Source;
-  /** One chunk, or a run of them. */
+  /** The bytes of one chunk, or of several consecutive ones. */
   readonly bytes: Uint8Array;
 }
 

@@ -1,4 +1,4 @@
-// What the scanner keeps in memory of the files' records: their stamps, and what is wrong with them.
+// Keeps the stamps and problems of the files' records in the scanner's memory.
 import { dirname, join } from 'node:path';
 import { companionsOf } from '../../lib/music/sidecars.ts';
 import type { DescriptionOutline } from '../../lib/music/song.ts';

@@ -228,7 +228,7 @@ export async function listen(): Promise<never> {
   refreshOnReturn(isConnected);
   // The session and the status describe the computer that answered, also in a tab that holds no stream.
   refreshOnReturn(isAtOwnAddress);
-  // What a new computer has refused may be available once another stands in for it, or its fetch pauses or ends.
+  // Reads that a new computer refused may succeed once another stands in for it, or its fetch pauses or ends.
   computed(() => standIn.value ?? joining.value?.isPaused).subscribe(() => hasRead && refresh());
 
   followOtherTabs();

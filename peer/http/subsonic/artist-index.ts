@@ -80,7 +80,7 @@ const SYNTAXES = {
   },
 } as const;
 
-/** What the index of a tree lists. */
+/** The contents of a folder tree's index. */
 interface TreeIndex {
   /** The top folders. Their positions are the keys of `subjects` and `entries`. */
   readonly directories: readonly Directory[];

@@ -40,8 +40,8 @@ function filesInPlaceOf({ cut, current, startMs, endMs }: RecutFile): SongId[] {
   return ids.slice(first, Math.max(first + 1, ids.indexOf(end.song) + Math.sign(end.positionMs)));
 }
 
-/** The entries that may take the place of each entry; undefined unless it is a former file. A file's id derives from the
- *  first entry that holds any of it, so it stays the same while a computer that lacks the new cut plays on.
+/** The entries that may take the place of each entry; undefined unless it is a former file. A file's id derives from
+ *  the first entry that holds any of it, so it stays the same while a computer that lacks the new cut plays on.
  *  @param playingFile the file in which the current entry's position lies now */
 function replacementsIn(
   list: ListAtPosition,

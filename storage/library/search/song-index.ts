@@ -69,7 +69,7 @@ interface Findings<T extends Finds> {
   readonly triedTypos: boolean;
 }
 
-/** What a search among all songs came to. */
+/** The result of a search among all songs. */
 interface Outcome {
   readonly findsAny: boolean;
   readonly despiteTypos: readonly number[];

@@ -1,4 +1,4 @@
-// What commands and music apps get from a new computer that is still fetching its house's data.
+// Tests the answers that commands and music apps get from a new computer while it fetches its house's data.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';

@@ -37,7 +37,7 @@ const FILES = {
   'c/rip.cue': sheet('Side B'),
 };
 const BEFORE = ['Draft', 'Ignored', 'Kept', 'Removed', 'Side A', 'Side B', 'Storm'];
-const AFTER = ['Added', 'Final', 'Kept', 'Mended', 'Side A', 'Side Z', 'Storm'];
+const AFTER = ['Added', 'Final', 'Kept', 'Repaired', 'Side A', 'Side Z', 'Storm'];
 
 /** A whole second, which every file system stores exactly. */
 const WRITTEN_AT = new Date('2020-01-01');
@@ -52,7 +52,7 @@ async function changeEverything({ music }: Home): Promise<void> {
   await fill(music, {
     'd/5.flac': song(5, 'Added'),
     'a/2.flac': song(2, 'Final'),
-    'a/empty.flac': song(6, 'Mended'),
+    'a/empty.flac': song(6, 'Repaired'),
     'b/.ndignore': '',
     'c/rip.cue': sheet('Side Z'),
   });

@@ -141,8 +141,9 @@ function variantsOf(name: RouteName, samples: Samples): Readonly<Record<string, 
     },
   };
 
-  const query = (routes[name] as Route).query as JsonSchema | undefined;
-  const fields = Object.entries(query?.properties ?? {});
+  const { query, audio } = routes[name] as Route;
+  // The house's songs are random bytes, which can't be converted to another format.
+  const fields = audio ? [] : Object.entries((query as JsonSchema | undefined)?.properties ?? {});
   const values = (field: string, schema: JsonSchema): string[] =>
     field === 'library' ? [library] : field === 'q' ? [SEARCH_WORD] : choicesOf(schema);
   const chosen = fields.flatMap(([field, schema]) =>

@@ -1,16 +1,17 @@
 // Measures the time from a new computer's start until its page plays a song, and until it has a heavy listener's data.
-//   node bench/new-computer.ts [--songs N] [--baseline PROGRAM]     default: 100,000 songs; PROGRAM is another bundle
+// It compares a house of this build with one of 0.10.
+//   node bench/new-computer.ts [SONGS]     default: 100000
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import type { Browser } from 'playwright-core';
 import type { SongListJson } from '../lib/api/song-list.ts';
 import { becomesTrue } from '../test/browser/app-parts/visitor.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
 import { findChromium } from '../test/fixtures/chromium.ts';
 import { PROGRAM, startProgram } from './program.ts';
+import { bundleOfTenth } from './released-bundle.ts';
 import { GROUP, heavyHouse, LISTENER, NETWORK, withHeavyPeer } from './sweep/heavy-house.ts';
 
 const TARGET_SECONDS = 5;
@@ -34,7 +35,7 @@ async function songsAt(http: string): Promise<number> {
   return response.ok ? ((await response.json()) as SongListJson).total : 0;
 }
 
-async function measure(browser: Browser, program: string, songs: number, data: string) {
+async function measure(browser: Browser, program: string, listed: number, data: string): Promise<string> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 700 } });
   page.setDefaultTimeout(PATIENCE_MS);
   await page.addInitScript(NOTE_SOUND);
@@ -54,22 +55,20 @@ async function measure(browser: Browser, program: string, songs: number, data: s
     const playing = seconds();
     await page.close();
 
-    while ((await songsAt(peer.http)) < songs) await sleep(POLL_MS);
+    while ((await songsAt(peer.http)) < listed) await sleep(POLL_MS);
     return `plays after ${playing} s, has all songs after ${seconds()} s`;
   } finally {
     await peer.stop();
   }
 }
 
-const { values } = parseArgs({
-  options: { songs: { type: 'string', default: '100000' }, baseline: { type: 'string' } },
-});
+const songs = Number(process.argv[2] ?? 100_000);
 const scratch = mkdtempSync(join(tmpdir(), 'bench-new-computer-'));
 const browser = await openBrowser((await findChromium()) as string);
 try {
-  const programs = { 'this build': PROGRAM, ...(values.baseline && { baseline: values.baseline }) };
+  const programs = { 'this build': PROGRAM, '0.10': bundleOfTenth(join(scratch, 'release')) };
   for (const [name, program] of Object.entries(programs)) {
-    const house = { ...(await heavyHouse(Number(values.songs), scratch)), program, args: REACHABLE };
+    const house = { ...(await heavyHouse(songs, scratch)), program, args: REACHABLE };
     await withHeavyPeer(house, async ({ http }) => {
       const data = mkdtempSync(join(scratch, 'new-'));
       console.log(`${name}: ${await measure(browser, program, await songsAt(http), data)}`);

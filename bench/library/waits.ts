@@ -1,15 +1,16 @@
 // Measures the CPU time of what people wait for in a heavy listener's house: the first search, a smart playlist's
-// preview, a music app's folder index, and making a library. It fails if one of them misses its target.
+// preview, a music app's folder index, and making a library. It compares them with 0.10, and fails if one misses its
+// target.
 //
-//     node bench/library/waits.ts [SONGS] [--baseline PROGRAM]     default: 100000; PROGRAM is another build's bundle
+//     node bench/library/waits.ts [SONGS]     default: 100000
 import assert from 'node:assert';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { Client } from '../../bin/client.ts';
 import { toSubsonicSongId } from '../../peer/http/subsonic/ids.ts';
 import type { Started } from '../program.ts';
+import { bundleOfTenth } from '../released-bundle.ts';
 import { printHeader, printResult, time } from '../rows.ts';
 import { download, medianOf, untilQuiet } from '../scale/cost.ts';
 import { appOf } from '../scale/requests.ts';
@@ -30,12 +31,14 @@ const PREVIEWS: Readonly<Record<string, object>> = {
   'genre is rock': where('genre', 'is', 'Rock'),
   'title contains e': where('title', 'contains', 'e'),
   'files more than 1': where('files', 'moreThan', 1),
-  'not on a liked album': where('albumStarred', 'is', false),
-  'not by a liked artist': where('artistStarred', 'is', false),
   'plays is 0, at random': { ...where('plays', 'is', 0), order: [{ by: 'random' }], limit: { songs: 100 } },
   'album plays more than 5': where('albumPlays', 'moreThan', 5),
   'by title': { ...RECENT, order: [{ by: 'title' }] },
   'half of them by year': { ...RECENT, order: [{ by: 'year' }], limit: { percent: 50 } },
+};
+const PREVIEWS_SINCE_TENTH: Readonly<Record<string, object>> = {
+  'not on a liked album': where('albumStarred', 'is', false),
+  'not by a liked artist': where('artistStarred', 'is', false),
 };
 
 interface Figure {
@@ -43,7 +46,8 @@ interface Figure {
   readonly targetMs?: number;
 }
 
-async function measure({ http, child }: Started, { data, music }: HeavyHouse): Promise<Map<string, Figure>> {
+async function measure({ http, child }: Started, { data, music, program }: HeavyHouse): Promise<Map<string, Figure>> {
+  const isTenth = program !== undefined;
   const client = await Client.local(data);
   const figures = new Map<string, Figure>();
   const costOf = async (work: () => Promise<unknown>): Promise<number> => {
@@ -54,7 +58,7 @@ async function measure({ http, child }: Started, { data, music }: HeavyHouse): P
 
   // The page asks again without `names` if they are pending.
   const search = `${http}/api/search?q=${encodeURIComponent(searchWords(0))}&limit=8&groups=true`;
-  const searchMs = await costOf(() => download(`${search}&names=ifReady`));
+  const searchMs = await costOf(() => download(isTenth ? search : `${search}&names=ifReady`));
   figures.set('the first search by tags', { ms: searchMs, targetMs: TARGET_MS.search });
   figures.set('its names of folders and files, afterwards', { ms: await costOf(() => download(search)) });
   await untilQuiet(child);
@@ -68,7 +72,8 @@ async function measure({ http, child }: Started, { data, music }: HeavyHouse): P
     return library;
   };
   let allSongs = 0;
-  for (const [name, rules] of Object.entries(PREVIEWS)) allSongs = await preview(name, rules);
+  const previews = { ...PREVIEWS, ...(!isTenth && PREVIEWS_SINCE_TENTH) };
+  for (const [name, rules] of Object.entries(previews)) allSongs = await preview(name, rules);
 
   const app = await appOf(http);
   const [song] = (await client.api('GET /api/search', { query: { limit: 1 } })).songs;
@@ -103,26 +108,27 @@ async function measure({ http, child }: Started, { data, music }: HeavyHouse): P
   writeRecords(backup, [{ type: 'libraryLimit', profile: LISTENER.toLowerCase(), libraries: ['Music'] }]);
   await restoreBackup(data, backup);
   await untilQuiet(child);
-  assert((await preview('limited to Music', RECENT)) < allSongs, 'the limit has no effect');
+  const allowedSongs = await preview('limited to Music', RECENT);
+  assert(isTenth || allowedSongs < allSongs, 'the limit has no effect');
   return figures;
 }
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { baseline: { type: 'string' } } });
+const songs = Number(process.argv[2] ?? 100_000);
 const scratch = mkdtempSync(join(tmpdir(), 'bench-waits-'));
 
 async function figuresOf(program?: string): Promise<Map<string, Figure>> {
-  const house = { ...(await heavyHouse(Number(positionals[0] ?? 100_000), scratch)), program };
+  const house = { ...(await heavyHouse(songs, scratch)), program };
   return withHeavyPeer(house, (peer) => measure(peer, house));
 }
 
 try {
   const figures = await figuresOf();
-  const before = values.baseline === undefined ? undefined : await figuresOf(values.baseline);
+  const before = await figuresOf(bundleOfTenth(join(scratch, 'release')));
 
   printHeader();
   for (const [name, { ms, targetMs }] of figures) {
-    const baseline = before?.get(name);
-    const comparisons = [targetMs && `target: ${time(targetMs)}`, baseline && `baseline: ${time(baseline.ms)}`];
+    const baseline = before.get(name);
+    const comparisons = [targetMs && `target: ${time(targetMs)}`, baseline && `0.10: ${time(baseline.ms)}`];
     printResult(`${name}: CPU time`, time(ms), comparisons.filter(Boolean).join('; '));
     if (ms > (targetMs ?? Infinity)) process.exitCode = 1;
   }

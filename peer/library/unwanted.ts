@@ -1,10 +1,10 @@
 // Decides which songs and albums are left out when the program picks music for a person. Shuffle, radio, mixes,
 // autoplay and random lists all ask here.
-import { SetUnion } from '../../lib/collections/set-union.ts';
+import { type SetOrUnion, SetUnion } from '../../lib/collections/set-union.ts';
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import { MUSIC } from '../../lib/music/libraries.ts';
-import type { Album, LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import type { Album } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { genreIdOf } from '../../storage/library/names.ts';
 import { musicOn, originalsOf } from '../../storage/library/originals.ts';
@@ -67,7 +67,7 @@ async function tracksIn(
 interface Lookups {
   readonly state: string;
   readonly tracksByComputers: Map<string, readonly SongId[]>;
-  readonly recordingsOutside: Map<string, ReadonlySet<SongId>>;
+  readonly recordingsOutside: Map<string, SetOrUnion<SongId>>;
   /** Each of these tracks is the only one of its recording, and shares its id. */
   readonly soleTracks: Set<SongId>;
 }
@@ -100,16 +100,21 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
 const hasEverything = ({ ids }: LibraryScope, library: Library): boolean =>
   !ids || (library.named.isEmpty && BUILT_IN.every((id) => ids.includes(id)));
 
-/** The recordings that have no track in some libraries. */
-function recordingsOutside(scope: LibraryScope, library: Library): ReadonlySet<SongId> {
+/** The recordings that have no track in some libraries. Only the tracks that are apart from Music are read. */
+function recordingsOutside(scope: LibraryScope, library: Library): SetOrUnion<SongId> {
   if (hasEverything(scope, library)) return new Set();
 
-  const find = (): Set<SongId> => {
+  const find = (): SetOrUnion<SongId> => {
     const isCovered = within(library, scope).track;
-    const rows = coversMusic(scope)
-      ? [...tracksApart(library).keys()].filter((row) => !isCovered(library.glanceAtRow(row)))
-      : library.rowsWhere((track) => !isCovered(track));
-    const tracks = new Set(Array.from(rows, (row) => library.idAt(row)));
+    const tracksApartThatAre = (covered: boolean): SongId[] =>
+      [...Uint32Array.from(tracksApart(library).keys()).sort()]
+        .filter((row) => isCovered(library.glanceAtRow(row)) === covered)
+        .map((row) => library.idAt(row));
+
+    if (!coversMusic(scope))
+      return SetUnion.allBut(new Set(tracksApartThatAre(true).map((track) => library.recordings.idOf(track))));
+
+    const tracks = new Set(tracksApartThatAre(false));
     return new Set(recordingsWithOnly(tracks, (track) => tracks.has(track), library));
   };
   const known = lookupsIn(library).recordingsOutside;
@@ -227,26 +232,17 @@ export class Unwanted {
     this.#isCovered = hasEverything(leftOut.libraries, library) ? undefined : within(library, leftOut.libraries).track;
   }
 
-  /** The recordings that may not be picked from any album. For a small library these are nearly all songs, which
-   *  are listed again after each change to the library, so prefer `hasRecording`. */
+  /** The recordings that may not be picked from any album. To ask about a few songs, prefer `hasRecording`. */
   get recordings(): SetUnion<SongId> {
     const { refused, hidden, libraries } = this.#leftOut;
     const wholeHidden = new Set(recordingsWithOnly(hidden, (track) => this.#hasTrack(track), this.#library));
     return new SetUnion(recordingsOutside(libraries, this.#library), refused, wholeHidden);
   }
 
-  /** The tracks that stand for the recordings of a library other than Music, in the order of `Library.songs`.
-   *  @returns undefined if Music is among the libraries, so that nearly any track may be picked */
-  candidates(): LibrarySong[] | undefined {
-    const library = this.#library;
-    if (!this.#isCovered || coversMusic(this.#leftOut.libraries)) return undefined;
-
-    const rows = new Set<number>();
-    for (const row of tracksApart(library).keys()) {
-      if (!this.#isCovered(library.glanceAtRow(row))) continue;
-      rows.add(library.song(library.recordings.idOf(library.idAt(row)))?.row ?? row);
-    }
-    return [...new Uint32Array(rows).sort()].flatMap((row) => library.trackAt(row) ?? []);
+  /** The same as a plain set, which can be sent to another process. For a small library, it has nearly all songs. */
+  listRecordings(): Set<SongId> {
+    const { songs, recordings } = this.#library;
+    return this.recordings.toSet(Iterator.from(songs).map(({ id }) => recordings.idOf(id)));
   }
 
   /** Whether a song may not be picked from any album. */

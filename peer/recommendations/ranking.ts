@@ -54,12 +54,14 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const tags = new TagSimilarity(known, library);
   const unwanted = new SetUnion(new Set([...like, ...unlike]), without);
   const shared = heardWith(seeds, together);
+  // A pick from a small library only looks at its songs.
+  const few = unwanted.exceptions && [...unwanted.exceptions].flatMap((song) => library.song(song) ?? []);
 
   const songs = new Set(mostShared(shared, unwanted, sources));
   if (direction) for (const { song } of sounds.nearest(direction, CANDIDATES, unwanted)) songs.add(song);
   for (const song of tags.songsOfArtists(CANDIDATES)) songs.add(song);
   const hearsAll = direction && sounds.size >= library.size * NEARLY_ALL;
-  if (!hearsAll) for (const song of bestByTags(library, tags, unwanted)) songs.add(song);
+  if (!hearsAll) for (const song of bestByTags(few ?? library.songs, tags, unwanted)) songs.add(song);
 
   const { recordings } = library;
   const isWanted = (song: Track): boolean =>
@@ -67,7 +69,7 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const wanted = new Set([...songs].flatMap((id) => library.song(recordings.idOf(id)) ?? []).filter(isWanted));
 
   // A short list is filled up with any playable songs, which in a small library beat repeating one artist.
-  for (const song of wanted.size >= CANDIDATES ? [] : (sources.fillers?.() ?? library.songs)) {
+  for (const song of wanted.size >= CANDIDATES ? [] : (few ?? sources.fillers?.() ?? library.songs)) {
     if (wanted.size >= CANDIDATES) break;
     if (isWanted(song)) wanted.add(song);
   }
@@ -116,11 +118,11 @@ function mostShared(shared: ReadonlyMap<SongId, number>, unwanted: SetUnion<Song
 
 /** The songs whose tags fit best. Many fit equally well, such as all of one genre, so a hash breaks ties, which gives
  *  the same order for the same tags. */
-function bestByTags(library: Collection, tags: TagSimilarity, unwanted: SetUnion<SongId>): readonly SongId[] {
+function bestByTags(all: Iterable<Track>, tags: TagSimilarity, unwanted: SetUnion<SongId>): readonly SongId[] {
   const songs: Track[] = [];
   const chance = (i: number): number => mix((songs[i] as Track).titleHash ^ tags.seed);
   const best = new Best(CANDIDATES + unwanted.sizeMax, (a, b) => chance(a) - chance(b));
-  for (const song of library.songs) {
+  for (const song of all) {
     const fit = tags.of(song);
     if (fit > 0) best.offer(-fit, songs.push(song) - 1);
   }

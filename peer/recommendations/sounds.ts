@@ -39,7 +39,7 @@ export class Sounds {
   #numbers = new Int16Array(ROWS_AT_FIRST * SOUND_NUMBERS);
   /** Kept from one question to the next, since a new array for each would keep the garbage collector busy. */
   #likenesses = new Float32Array(ROWS_AT_FIRST);
-  /** The songs outside a small library are the same large set in every question. */
+  /** The songs of a library are the same large set in every question. */
   readonly #rowsOfSets = new WeakMap<ReadonlySet<SongId>, { readonly state: string; readonly rows: Uint32Array }>();
 
   readonly #recordings: () => SongRelations;
@@ -151,9 +151,17 @@ export class Sounds {
 
   #mostAlike(likenesses: Float32Array, count: number, without: SetOrUnion<SongId>): readonly Neighbour[] {
     // Looking each row up in `without` would take longer than all the rest.
-    for (const songs of new SetUnion(without).parts) for (const row of this.#rowsOf(songs)) likenesses[row] = -Infinity;
-
     const recordings = this.#recordings();
+    const { parts, exceptions } = new SetUnion(without);
+    if (exceptions) {
+      const encodings = exceptions.values().flatMap((song) => [song, ...recordings.storedIds(song)]);
+      const rows = this.#rowsOf(exceptions, encodings);
+      const kept = Float32Array.from(rows, (row) => likenesses[row] as number);
+      likenesses.fill(-Infinity);
+      for (const [i, row] of rows.entries()) likenesses[row] = kept[i] as number;
+    }
+    for (const songs of parts) for (const row of this.#rowsOf(songs)) likenesses[row] = -Infinity;
+
     // Other encodings of the recordings that are left out may use up the first rows.
     for (let rows = ROWS_PER_RECORDING * count; ; rows *= 4) {
       const found = new Map<SongId, Neighbour>();
@@ -167,13 +175,13 @@ export class Sounds {
   }
 
   /** @param songs may have grown since the last call, but must not have changed otherwise */
-  #rowsOf(songs: ReadonlySet<SongId>): Uint32Array {
+  #rowsOf(songs: ReadonlySet<SongId>, encodings: Iterable<SongId> = songs): Uint32Array {
     const state = `${songs.size} ${this.size}`;
     const known = this.#rowsOfSets.get(songs);
     if (known?.state === state) return known.rows;
 
     const found: number[] = [];
-    for (const song of songs) {
+    for (const song of encodings) {
       const row = this.#rows.get(song);
       if (row !== undefined) found.push(row);
     }

@@ -117,11 +117,11 @@ t.test('a recording is left out of picks once each of its tracks is hidden or in
     return Unwanted.of(people as unknown as People, 'anna' as Profile, library, request);
   };
 
-  t.strictSame((await unwantedWithout('Bedtime Hits')).recordings.toSet(), new Set([reeds.song, original.song]));
+  t.strictSame((await unwantedWithout('Bedtime Hits')).listRecordings(), new Set([reeds.song, original.song]));
   const unwanted = await unwantedWithout();
-  t.strictSame(unwanted.recordings.toSet(), new Set([reeds.song]), 'and hiding left nothing behind');
+  t.strictSame(unwanted.listRecordings(), new Set([reeds.song]), 'and hiding left nothing behind');
   t.strictSame(
-    unwanted.candidates()?.map(({ id }) => id),
+    [...(unwanted.recordings.exceptions ?? [])],
     [original.song, rhyme.song],
     'a recording is a candidate under its own id, even if that is of a track in Music',
   );

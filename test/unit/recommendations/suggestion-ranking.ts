@@ -1,5 +1,6 @@
 // What decides which song comes next, on a library in memory whose sounds, tags and listeners the test makes up.
 import t from 'tap';
+import { SetUnion } from '../../../lib/collections/set-union.ts';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
@@ -141,6 +142,26 @@ t.test('songs without a sound are found by their tags', async (t) => {
     [40, 80],
   );
   t.same(reasonFor(idOf(40), [idOf(0)], house), { kind: 'genre' });
+});
+
+t.test('a small library is ranked as if all other songs were left out, and without reading them', async (t) => {
+  const isInside = (song: SongId): boolean => numberOf(song) % 10 === 0;
+  const hidden = new Set([idOf(20)]);
+  const listed = new SetUnion(new Set(SONGS.filter((song) => !isInside(song))), hidden);
+  const allBut = new SetUnion(SetUnion.allBut(new Set(SONGS.filter(isInside))), hidden);
+
+  for (const hasSound of [() => true, () => false, (i: number) => i % 4 === 0]) {
+    const house = await houseOf({ hasSound, tagsOf: (i) => ({ genre: [`Genre ${i % 3}`], year: 1960 + (i % 40) }) });
+    const picks = (without: SetUnion<SongId>) => ({
+      ranked: rank({ like: [idOf(60)], without }, house).map(({ song, score }) => [numberOf(song.id), score]),
+      path: pathBetween({ from: idOf(0), to: idOf(100) }, { count: 6, sources: house, unwanted: without }),
+    });
+    const expected = picks(listed);
+    t.equal(expected.ranked.length, 10);
+
+    Object.defineProperty(house.library, 'songs', { get: () => t.fail('the whole library is read') });
+    t.strictSame(picks(allBut), expected);
+  }
 });
 
 t.test('what people play together counts, and what everybody always plays counts less', async (t) => {
@@ -318,6 +339,7 @@ t.test('a recording uses the sound of any of its encodings, and is found once', 
   const nearest = (...without: SongId[]) => sounds.nearest(sound, 2, new Set(without)).map(({ song }) => song);
   t.same(nearest(), [best, other]);
   t.same(nearest(best), [other]);
+  t.match(sounds.nearest(sound, 2, SetUnion.allBut(new Set([best]))), [{ song: best }], 'also in a small library');
 
   const taken = new Set<SongId>();
   const next = () => sounds.nearest(sound, 1, taken).map(({ song }) => song);

@@ -11,6 +11,7 @@ import { deletedOn, type Files, fill, inodesOn, musicOn } from '../../fixtures/b
 import { Browser } from '../../fixtures/clients/browser.ts';
 import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { PROGRAM } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { EIGHTH, type NINTH, releasedMissing, releasedProgram, TENTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -23,6 +24,7 @@ import { logInWithForm } from '../app-parts/login.ts';
 import { heardTo, secondOf } from '../app-parts/visitor.ts';
 import { Phone } from './phone.ts';
 import { type ToneHouse, toneHouse } from './phone-music.ts';
+import { checkChoices, checkLikes, checkPuttingBack, KIDS_FILES, makeChoices } from './tenth-choices.ts';
 import { makeChanges, unsentOn } from './unsent-changes.ts';
 import { withChromium } from '../engine-parts/browser.ts';
 
@@ -188,6 +190,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
   await fill(deskHome.music, await filesOf(tones, DESK_ALBUM));
   await fill(deskHome.music, await filesOf(tones, TIDE, () => TIDE.name));
   await fill(deskHome.music, await filesOf(tones, TALE, (part) => part));
+  if (release === TENTH) await fill(deskHome.music, KIDS_FILES);
 
   const allFiles = async () => ({ ...(await hashesIn(laptopHome.music)), ...(await hashesIn(deskHome.music)) });
   const originals = await allFiles();
@@ -229,6 +232,7 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
   // These browsers and the music app log in only now, and must stay logged in.
   const logins = [await logInBoth(t, laptop.http), await logInBoth(t, desk.http)] as const;
   const { password } = (await logins[0].Anna.ask('/api/users/app-password', { user: 'Anna', label: 'Car' })).json;
+  if (release === TENTH) await makeChoices(desk, logins[1].Anna);
   const { music: disk } = await home(t);
   await laptop.api.post('storage/disks', { folder: disk, withData: true });
   const diskId = (await laptop.api.get('storage')).backupDisks[0].id;
@@ -279,14 +283,17 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
       await settled(laptop.api, desk.api);
       for (const browsers of logins) await checkUserData(t, browsers, userData);
 
-      for (const { api, http } of [laptop, desk]) {
+      for (const running of [laptop, desk]) {
+        const { api, http } = running;
         const app = new MusicApp(http, { u: 'Anna', p: password, v: '1.16.1', c: 'test' });
         t.equal((await app.ask('ping')).status, 'ok', "the music app's password works");
         await logInBoth(t, http);
         t.equal((await fetch(`${http}/api/playlists`)).status, 403, 'strangers are refused');
-        t.equal((await api.get('trash')).total, 0, 'no song counts as deleted');
+        const trash = (await api.get('trash')).songs.map(({ title }: any) => title);
+        t.strictSame(trash, release === TENTH ? ['Spare'] : [], 'no other song counts as deleted');
         await checkBookmarks(t, api, tones, bookmarks);
         await checkEdits(t, api);
+        if (release === TENTH) await checkChoices(t, running);
       }
 
       const describe = ({ id, state, withData }: DiskJson) => ({ id, state, withData });
@@ -366,5 +373,8 @@ export async function upgradeFrom(t: Test, release: typeof EIGHTH | typeof NINTH
     await checkUserData(t, await logInBoth(t, fresh.peer.httpUrl), AFTER);
     await checkBookmarks(t, fresh.api, tones, places);
     await checkEdits(t, fresh.api);
+    if (release === TENTH) await checkLikes(t, fresh.api);
   });
+
+  if (release === TENTH) await checkPuttingBack(t, await start(t, PROGRAM, desk));
 }

@@ -146,12 +146,13 @@ t.test('songs without a sound are found by their tags', async (t) => {
 
 t.test('a small library is ranked as if all other songs were left out, and without reading them', async (t) => {
   const isInside = (song: SongId): boolean => numberOf(song) % 10 === 0;
+  const tagsOf = (i: number) => ({ artist: `Artist ${i % 7}`, genre: [`Genre ${i % 3}`], year: 1960 + (i % 40) });
   const hidden = new Set([idOf(20)]);
   const listed = new SetUnion(new Set(SONGS.filter((song) => !isInside(song))), hidden);
   const allBut = new SetUnion(SetUnion.allBut(new Set(SONGS.filter(isInside))), hidden);
 
   for (const hasSound of [() => true, () => false, (i: number) => i % 4 === 0]) {
-    const house = await houseOf({ hasSound, tagsOf: (i) => ({ genre: [`Genre ${i % 3}`], year: 1960 + (i % 40) }) });
+    const house = await houseOf({ hasSound, tagsOf });
     const picks = (without: SetUnion<SongId>) => ({
       ranked: rank({ like: [idOf(60)], without }, house).map(({ song, score }) => [numberOf(song.id), score]),
       path: pathBetween({ from: idOf(0), to: idOf(100) }, { count: 6, sources: house, unwanted: without }),

@@ -1,6 +1,7 @@
 // The requests that are measured, as paths.
 import { hash } from 'node:crypto';
 import type { StatusJson } from '../../lib/api/status.ts';
+import { until } from '../../test/lab/until.ts';
 import { download, downloadJson } from './cost.ts';
 import { searchWords, songAt } from './songs.ts';
 
@@ -12,8 +13,11 @@ export type AppPath = (name: string, parameters?: Readonly<Record<string, string
 
 /** Logs in with a salted token, as most apps do. */
 export async function appOf(http: string): Promise<AppPath> {
-  const { appPassword } = (await downloadJson<StatusJson>(`${http}/api/status`)).network;
-  return appWith(appPassword!);
+  const read = async (): Promise<string | null> =>
+    (await downloadJson<StatusJson>(`${http}/api/status`)).network.appPassword;
+  // A new computer has no password until it has founded a house or met one.
+  const { value } = await until('there is a password for music apps', read, Boolean);
+  return appWith(value as string);
 }
 
 /** Logs in with a new token for each call, as apps do. */

@@ -16,23 +16,25 @@ export const downloadJson = async <T>(url: string): Promise<T> => JSON.parse((aw
 
 /** The kernel counts in steps of 10 ms, so this gives an error of about 3%. */
 const MEASURED_MS = 400;
+/** On a slow processor, V8 is still compiling a request's code long after `MEASURED_MS`. */
+const WARM_UP_MS = 3_000;
 const CHECK_EVERY_MS = 20;
 
-/** CPU milliseconds per call, after as long a warm-up. Calls are numbered, and repeated until enough time is spent. */
+/** CPU milliseconds per call, after a warm-up. Calls are numbered, and repeated until enough time is spent. */
 export async function costOf(server: Measured, call: (index: number) => Promise<unknown>): Promise<number> {
   let index = 0;
-  const measure = async (): Promise<number> => {
+  const measure = async (forMs: number): Promise<number> => {
     const firstIndex = index;
     const beforeMs = cpuMs(server);
-    while (cpuMs(server) - beforeMs < MEASURED_MS) {
+    while (cpuMs(server) - beforeMs < forMs) {
       const until = performance.now() + CHECK_EVERY_MS;
       do await call(index++);
       while (performance.now() < until);
     }
     return (cpuMs(server) - beforeMs) / (index - firstIndex);
   };
-  await measure();
-  return measure();
+  await measure(WARM_UP_MS);
+  return measure(MEASURED_MS);
 }
 
 /** CPU milliseconds for one piece of work. */

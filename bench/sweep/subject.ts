@@ -44,7 +44,11 @@ async function addListener(computer: Client, limit: string | undefined): Promise
   await computer.api('POST /api/users/add', { body: { name: OTHER_OWNER, password: PASSWORD, rank: 'owner' } });
   const owner = await computer.as(OTHER_OWNER, PASSWORD);
   const login = { name: LISTENER, password: PASSWORD };
-  await owner.api('POST /api/users/add', { body: { ...login, rank: limit ? 'member' : 'owner', samePerson: true } });
+  const account = { ...login, rank: limit ? 'member' : 'owner' } as const;
+  // Release 0.10 refuses `samePerson`, and doesn't need it.
+  await owner
+    .api('POST /api/users/add', { body: { ...account, samePerson: true } })
+    .catch(() => owner.api('POST /api/users/add', { body: account }));
   if (limit) await owner.api('POST /api/users/libraries', { body: { user: LISTENER, libraries: [limit] } });
 
   const { pass } = await computer.api('POST /api/login', { body: login });

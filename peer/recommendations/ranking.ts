@@ -54,14 +54,18 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const tags = new TagSimilarity(known, library);
   const unwanted = new SetUnion(new Set([...like, ...unlike]), without);
   const shared = heardWith(seeds, together);
-  // A pick from a small library only looks at its songs.
-  const few = unwanted.exceptions && [...unwanted.exceptions].flatMap((song) => library.song(song) ?? []);
+  // A pick from a library other than Music only looks at its songs, and only as far as needed.
+  const inLibrary = (): Iterable<Track> | undefined =>
+    unwanted.exceptions
+      ?.values()
+      .map((id) => library.song(id))
+      .filter((song) => song !== undefined);
 
   const songs = new Set(mostShared(shared, unwanted, sources));
   if (direction) for (const { song } of sounds.nearest(direction, CANDIDATES, unwanted)) songs.add(song);
   for (const song of tags.songsOfArtists(CANDIDATES)) songs.add(song);
   const hearsAll = direction && sounds.size >= library.size * NEARLY_ALL;
-  if (!hearsAll) for (const song of bestByTags(few ?? library.songs, tags, unwanted)) songs.add(song);
+  if (!hearsAll) for (const song of bestByTags(inLibrary() ?? library.songs, tags, unwanted)) songs.add(song);
 
   const { recordings } = library;
   const isWanted = (song: Track): boolean =>
@@ -69,7 +73,7 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const wanted = new Set([...songs].flatMap((id) => library.song(recordings.idOf(id)) ?? []).filter(isWanted));
 
   // A short list is filled up with any playable songs, which in a small library beat repeating one artist.
-  for (const song of wanted.size >= CANDIDATES ? [] : (few ?? sources.fillers?.() ?? library.songs)) {
+  for (const song of wanted.size >= CANDIDATES ? [] : (inLibrary() ?? sources.fillers?.() ?? library.songs)) {
     if (wanted.size >= CANDIDATES) break;
     if (isWanted(song)) wanted.add(song);
   }

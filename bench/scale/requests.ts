@@ -13,7 +13,7 @@ export type AppPath = (name: string, parameters?: Readonly<Record<string, string
 
 /** Logs in with a salted token, as most apps do. */
 export async function appOf(http: string): Promise<AppPath> {
-  const read = async (): Promise<string | null> =>
+  const read = async (): Promise<string | null | undefined> =>
     (await downloadJson<StatusJson>(`${http}/api/status`)).network.appPassword;
   // A new computer has no password until it has founded a house or met one.
   const { value } = await until('there is a password for music apps', read, Boolean);

@@ -19,6 +19,9 @@ export function appTest(title: string, body: (t: Test, watch: Watch) => Promise<
     const watch = new Watch(browser);
     try {
       await body(t, watch);
+    } catch (error) {
+      for (const page of await watch.describePages()) t.comment(page);
+      throw error;
     } finally {
       // An open page would log errors once its peer has stopped.
       await watch.close();

@@ -113,6 +113,14 @@ export class Watch {
     this.#expected.push(pattern);
   }
 
+  /** The address and contents of each open page, which a timeout alone doesn't tell. */
+  describePages(): Promise<string[]> {
+    const pages = this.#contexts.flatMap((context) => context.pages());
+    const describe = async (page: Page): Promise<string> =>
+      `${page.url()}\n${await page.locator('body').ariaSnapshot().catch(String)}`;
+    return Promise.all(pages.map(describe));
+  }
+
   async close(): Promise<void> {
     for (const context of this.#contexts) {
       for (const page of context.pages()) await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -54,11 +54,13 @@ export async function sameDigest(peers: readonly Api[]): Promise<number> {
 export async function claimSameView(t: Test, peers: readonly [Api, ...Api[]], profiles: readonly string[]): Promise<View> {
   const [first, ...others] = peers;
   // views follow the operations by a moment
-  const [view, log] = [await viewOf(first, profiles), gist(await first.log())];
-  for (const other of others) {
+  const view = await viewOf(first, profiles);
+  for (const other of others)
     t.same(await viewOf(other, profiles), view, `${other.host.name} shows what ${first.host.name} shows`);
-    t.same(gist(await other.log()), log, `and has the same log of ${log.length} events`);
-  }
+
+  // A role can be handed over between two readings, which adds an event.
+  const readLogs = (): Promise<string[]> => Promise.all(peers.map(async (peer) => gist(await peer.log()).join('\n')));
+  await t.resolves(until('the logs are equal', readLogs, (logs) => new Set(logs).size === 1), 'all have the same log');
   return view;
 }
 

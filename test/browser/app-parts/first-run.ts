@@ -128,7 +128,7 @@ appTest('the setup returns after the library has been indexed, and ends on anoth
   });
   await peer.core.folders.rescan();
   await welcome.waitFor({ state: 'detached' });
-  await page.unroute('**/api/status');
+  await page.unrouteAll({ behavior: 'wait' });
   await peer.core.folders.rescan();
   await welcome.waitFor();
 

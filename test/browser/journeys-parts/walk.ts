@@ -170,12 +170,13 @@ async function goAway({ tab, ear, attic }: Scene): Promise<void> {
 }
 
 async function logIn({ tab, ear, attic }: Scene): Promise<void> {
-  await (await apiOf(attic)).post('/api/network/close', { owner: { name: NAME, password: PASSWORD } });
-  await tab.openInNewTab(addressOf(attic));
+  const api = await apiOf(attic);
+  const album = await albumPath(api, ALBUM);
+  await api.post('/api/network/close', { owner: { name: NAME, password: PASSWORD } });
+  await tab.openInNewTab(addressOf(attic, album));
   await ear.hearsNothing();
   await tab.type(labels.login.name, NAME);
   await tab.type(labels.login.password, PASSWORD + ENTER);
-  await tab.click(ALBUM);
   await tab.click(labels.common.play, IN_MAIN);
   await ear.hears('Kettle');
 }
@@ -191,5 +192,5 @@ export const JOURNEYS: Readonly<Record<string, (scene: Scene) => Promise<void>>>
   'a FLAC song plays on when its computer is killed': surviveKill,
   'a book plays faster at its own pitch, and moves by chapter and by step': hearBook,
   'a download plays in a new tab away from home, and a new playlist syncs later': goAway,
-  'a person logs in to a private house': logIn,
+  'a person logs in to a private house, and arrives at the album of their link': logIn,
 };

@@ -116,7 +116,8 @@ export class ComputerLogin {
    *  Also replaces a cookie that was kept across a switch, which wouldn't survive a restart. */
   async reconcile(request: FastifyRequest): Promise<string[]> {
     const grant = this.#read(request);
-    if (!grant) return [];
+    // A cookie that is written during a switch would be valid in the new house, and not say that it has joined.
+    if (!grant || this.#kept.get(readCookie(request, this.#cookieName) ?? '')?.salt === SWITCHING) return [];
     if (grant.boundTo === undefined && this.#options.persons.loginIn(request) !== undefined)
       return [this.passTo(request, await this.#accountIn(request))];
     return this.#renew(request, grant);

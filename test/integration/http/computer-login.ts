@@ -87,6 +87,34 @@ t.test('a browser that has joined a private house sees nothing until a person lo
   t.equal((await (await linked(restarted)).ask('/api/playlists')).json.length, 1, 'a new login link is unrestricted');
 });
 
+t.test('asking for the session in the middle of joining gives no cookie that sees more', async (t) => {
+  const house = await privateHouse(t, { Anna: 'owner' });
+  const peer = await settledPeer(t, await home(t));
+  const browser = await linked(peer);
+  const otherTab = browser.at(peer.httpUrl);
+
+  // The login salt is new by now, and the network is still the old one.
+  const { core } = peer;
+  const session = await core.session();
+  const stop = session.stop.bind(session);
+  let asked: Promise<unknown> | undefined;
+  session.stop = async () => {
+    const waits = t.capture(core, 'session', core.session);
+    asked = otherTab.ask('/api/session');
+    await until('the request waits for the new session', () => waits.calls.length, Boolean);
+    return stop();
+  };
+  await browser.ask('/api/network/join', { code: (await house.core.network.show()).code });
+  await asked;
+
+  await until(
+    "the house's people arrive",
+    () => browser.ask('/api/playlists'),
+    ({ status }) => status === 403,
+  );
+  t.equal((await otherTab.ask('/api/playlists')).status, 403);
+});
+
 t.test('with both logins, a browser manages the computer but sees and acts only as the account', async (t) => {
   const peer = await privateHouse(t, FAMILY);
   await asMachine(peer, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });

@@ -233,10 +233,16 @@ appTest('a reloaded page stays paused when a read of the queue overtakes its pau
   const reads: Route[] = [];
   await page.route('**/entries*', (route) => void reads.push(route));
   const finished = (path: RegExp) => page.waitForEvent('requestfinished', (request) => path.test(request.url()));
-  // The list of devices makes the page read the queue again, as soon as it has the list of queues.
-  await Promise.all([finished(/\/api\/devices$/), page.goto(kitchen.httpUrl)]);
+  await Promise.all([page.waitForRequest('**/api/queues'), page.goto(kitchen.httpUrl)]);
   await shows(page, 'Kettle');
-  await drawn(page);
+
+  // An event makes the page list the devices at once, and read the queue as soon as it has the list of queues.
+  let hasEvent = false;
+  page.on('request', (request) => (hasEvent ||= request.url().endsWith('/api/devices')));
+  await eventually(async () => {
+    if (!hasEvent) kitchen.core.emit('playing');
+    return hasEvent;
+  }, true);
   sendList();
   await eventually(async () => reads.length, 1);
   const response = await reads[0]!.fetch();

@@ -42,8 +42,9 @@ const isSameFile = ({ known, seen }: Survivor): boolean => known.inode === seen.
  *  have the same path, size and time. */
 function isWitness(survivor: Survivor, { history }: PlaceFacts): boolean {
   const { known, seen } = survivor;
-  // A file whose tags are due to be read again has no ctime in the index, and so never counts as unchanged. Its inode
-  // alone proves nothing, because a new disk may repeat the numbers.
+  // A file whose tags are due to be read again has no ctime in the index, and so never counts as unchanged. That also
+  // keeps the songs of an absent bind mount after an upgrade, although the records of 0.10 don't name their mount.
+  // An inode alone proves nothing, because a new disk may repeat the numbers.
   if (known.lostFrom !== undefined || seen.isOnOtherDisk || !isUnchanged(known, seen)) return false;
 
   // On exFAT, a restored file also passes for unchanged.

@@ -84,10 +84,11 @@ async function restart(t: Test, place: Home, titles: readonly string[], options:
 
   const damaged = (await peer.core.status()).verification?.damagedSongs.map(({ title }) => title) ?? [];
   const problems = await api.get('files');
+  const missing = (await peer.core.status()).catalog.lostSongs;
   await peer.stop();
   const from = passes().length === 0 ? 'index' : 'records';
   passes.restore();
-  return { from, damaged, problems };
+  return { from, damaged, problems, missing };
 }
 
 async function scanned(t: Test): Promise<Home> {
@@ -140,12 +141,15 @@ for (const end of ['stop', 'kill'] as const) {
 
     // Only the release sees this file, so the saved index and the folder agree about it afterwards.
     await fill(place.music, { 'a/7.flac': song(7, 'Visitor') });
-    await (await run(t, releasedProgram(TENTH), place, [...BEFORE, 'Visitor']))[end]();
+    const release = await run(t, releasedProgram(TENTH), place, [...BEFORE, 'Visitor']);
+    await eventually(async () => (await release.api.get('status')).catalog.rereading, 0);
+    await release[end]();
     t.equal(statSync(indexOf(place)).mtimeMs, savedAtMs, 'the release leaves the index as it is');
     rmSync(join(place.music, 'a/7.flac'));
 
+    // Its records are no evidence of a deletion, so the songs of these two files stay as missing.
     await changeEverything(place);
-    t.match(await restart(t, place, AFTER), noticed('records'));
+    t.match(await restart(t, place, [...AFTER, 'Removed', 'Visitor'].sort()), { ...noticed('records'), missing: 2 });
   });
 }
 

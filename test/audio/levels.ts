@@ -10,7 +10,7 @@ import { findChromium } from '../fixtures/chromium.ts';
 import { withFfmpeg } from '../fixtures/music/images.ts';
 import { settledPeer } from '../fixtures/peer.ts';
 import { networkOf, songsOf } from '../fixtures/whole-peer.ts';
-import { openBrowser } from '../lab/browser.ts';
+import { openBrowser, openAsDevice } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder } from '../lab/music.ts';
 import { apiOf, dataOf, NO_COPIES, programMissing, startPeer } from '../lab/peers.ts';
@@ -94,7 +94,7 @@ t.test('songs without ReplayGain tags play at an even volume', { skip: missing }
   const page = await browser.newPage({ reducedMotion: 'reduce' });
   page.setDefaultTimeout(PATIENCE_MS);
   await page.addInitScript("localStorage.setItem('profile', 'Nora')");
-  await page.goto(`http://${room.address}:7700`);
+  await openAsDevice(page, () => page.goto(`http://${room.address}:7700`));
   const listDevices = (): Promise<DeviceJson[]> => api.get('/api/devices');
   const { value: devices } = await until('both devices are on', listDevices, ({ length }) => length === 2);
   const { value: listed } = await until('the gains arrive', () => api.catalog(), areMeasured);

@@ -9,7 +9,7 @@ import { wav } from '../fixtures/audio.ts';
 import { findChromium } from '../fixtures/chromium.ts';
 import { icecastCommand, icecastMissing, sourceCommand } from '../fixtures/internet/icecast.ts';
 import { Api } from '../lab/api.ts';
-import { openBrowser, openPage } from '../lab/browser.ts';
+import { openBrowser, openPage, openAsDevice } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';
 import { musicFolder } from '../lab/music.ts';
 import { dataOf, NO_COPIES, programMissing, startPeer } from '../lab/peers.ts';
@@ -85,7 +85,7 @@ t.test('a station plays in a browser', { skip: missing }, async (t: Test) => {
   await page.goto(`http://${hosts[0].address}:7700`);
   await page.locator('[name=name]').fill('Anna');
   await page.locator('[type=password]').fill(PASSWORD);
-  await page.keyboard.press('Enter');
+  await openAsDevice(page, () => page.keyboard.press('Enter'));
   const deviceId = async () => (await first.get<DeviceJson[]>('/api/devices'))[0]?.id;
   const { value: device } = await eventually('the browser is listed', deviceId);
   const update = (body: object) => first.post(`/api/queues/Anna/${device}`, body);

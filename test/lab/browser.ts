@@ -91,3 +91,12 @@ export const isLoud = (page: Page): Promise<boolean> => page.evaluate('isLoud()'
 
 /** What was heard since the last call. */
 export const takeHeard = (page: Page): Promise<Heard> => page.evaluate('takeHeard()');
+
+/** Opens the app, and waits until music can be sent to it. It is listed as a device a moment before it first reads the
+ *  queues, and stays silent for one that is playing by then, as it does after a reload. */
+export async function openAsDevice(page: Page, open: () => Promise<unknown>): Promise<void> {
+  await Promise.all([
+    page.waitForResponse((response) => response.url().endsWith('/api/queues') && response.ok()),
+    open(),
+  ]);
+}

@@ -13,7 +13,9 @@ const chromium = await findShell();
 const skip = mpvMissing || (chromium === undefined && 'Chromium is not installed');
 
 const RADIO_SONGS = 30;
-const songSeconds = Array.from({ length: 48 }, () => 0.7);
+/** The test seeks to the end of each song. A radio only looks a few songs ahead, so very short ones could run out. */
+const SONG_SECONDS = 10;
+const songSeconds = Array.from({ length: 48 }, () => SONG_SECONDS);
 
 t.test('a radio outlives its page and the other computers, then stops on its timer', { skip }, async (t) => {
   const start = (name: string, isSpeaker = false): Promise<PlaybackProgram> =>
@@ -39,20 +41,25 @@ t.test('a radio outlives its page and the other computers, then stops on its tim
   const { sleep } = await kitchen.queueWhen('the timer is set', (queue) => queue.sleep !== null);
   await browser.close();
 
+  const path = `/api/queues/Nora/${id}`;
   const before = mpv.songs.length;
-  const played = (count: number): Promise<unknown> =>
-    until(
-      `${count} songs have played`,
-      () => mpv.songs.length - before,
-      (now) => now >= count,
-    );
+  const played = async (count: number): Promise<void> => {
+    while (mpv.songs.length < before + count) {
+      await kitchen.queueWhen(
+        'the speaker is playing, and the radio has more songs',
+        ({ playing, song, index, length }) => playing && song?.id === mpv.songs.at(-1) && length - index > 3,
+      );
+      const heard = mpv.songs.length;
+      await kitchen.post(path, { positionMs: SONG_SECONDS * 1_000 - 500 });
+      await until('the next song begins', () => mpv.songs.length > heard, Boolean);
+    }
+  };
   await played(5);
   await desk.process.kill();
   await played(15);
   await attic.process.kill();
   await played(RADIO_SONGS);
 
-  const path = `/api/queues/Nora/${id}`;
   t.match(await kitchen.get(path), { playing: true, sleep }, 'the timer has outlived the computer that stored it');
   // The web app offers nothing shorter than 15 minutes.
   await kitchen.post(path, { sleep: { afterMs: 1_500 } });
